@@ -64,10 +64,31 @@ pub(crate) fn different_types(span: Span) -> Diagnostic {
         .help("compare values of the same type")
 }
 
-/// Reports a string. If it contains a boolean or a number, the fix removes the quotes.
-pub(crate) fn string_operand(span: Span, text: &str) -> Diagnostic {
-    let diagnostic = error(span, "expected a boolean or a number, found a string".to_owned());
-    if matches!(text, "true" | "false") || text.parse::<u32>().is_ok() {
+/// The types that fit a place in an assertion.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ExpectedOperand {
+    Boolean,
+    Number,
+    Either,
+}
+
+impl ExpectedOperand {
+    const fn noun(self) -> &'static str {
+        match self {
+            Self::Boolean => "a boolean",
+            Self::Number => "a number",
+            Self::Either => "a boolean or a number",
+        }
+    }
+}
+
+/// Reports a string. If it contains what is `expected`, the fix removes the quotes.
+pub(crate) fn string_operand(span: Span, text: &str, expected: ExpectedOperand) -> Diagnostic {
+    let diagnostic = error(span, format!("expected {}, found a string", expected.noun()));
+    let fits_as_boolean = expected != ExpectedOperand::Number && matches!(text, "true" | "false");
+    let fits_as_number = expected != ExpectedOperand::Boolean && text.parse::<u32>().is_ok();
+
+    if fits_as_boolean || fits_as_number {
         diagnostic.fix(Fix::unquote(span, text))
     } else {
         diagnostic.help(QUERY_HELP)
@@ -75,13 +96,17 @@ pub(crate) fn string_operand(span: Span, text: &str) -> Diagnostic {
 }
 
 /// Reports a name or a reference where an assertion needs a value.
-pub(crate) fn reference_as_value(span: Span, source: &str) -> Diagnostic {
-    error(span, format!("expected a boolean or a number, found `{source}`")).help(QUERY_HELP)
+pub(crate) fn reference_as_value(
+    span: Span,
+    source: &str,
+    expected: ExpectedOperand,
+) -> Diagnostic {
+    error(span, format!("expected {}, found `{source}`", expected.noun())).help(QUERY_HELP)
 }
 
 /// Reports a path such as `source.public` in an assertion, which cannot read attributes.
-pub(crate) fn path_as_value(span: Span, source: &str) -> Diagnostic {
-    reference_as_value(span, source).help("test attributes with `where` in a rule")
+pub(crate) fn path_as_value(span: Span, source: &str, expected: ExpectedOperand) -> Diagnostic {
+    reference_as_value(span, source, expected).help("test attributes with `where` in a rule")
 }
 
 /// Reports a query that is not an argument of `exists()` or `length()`.

@@ -14,10 +14,17 @@ fn error(span: Span, message: impl Into<String>) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
 }
 
-/// Reports a file whose schema at `path` has errors.
-pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
-    error(span, format!("this file is not checked: its schema `{path}` is invalid"))
-        .help(format!("run `rf schema check {}` to see all of its errors", path_for_shell(path)))
+/// Reports a file whose schema at `path` has errors, starting with `first_error`.
+pub(crate) fn not_checked(span: Span, path: &str, first_error: &Diagnostic) -> Diagnostic {
+    let command =
+        format!("run `rf schema check {}` to see all of its errors", path_for_shell(path));
+    let fix_title = first_error.fix.as_ref().map(|fix| &*fix.message);
+
+    let help = match first_error.help.as_deref().or(fix_title) {
+        Some(help) => format!("{command}; for the first one, {help}"),
+        None => command,
+    };
+    error(span, format!("this file is not checked: its schema `{path}` is invalid")).help(help)
 }
 
 // Types.

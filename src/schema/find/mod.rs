@@ -256,7 +256,7 @@ impl SelectedSchema {
         let diagnostic = if loaded.errors().all(|(_, error)| is_unresolved(error)) {
             unresolved_schema::not_checked(self.span, &path)
         } else {
-            invalid_schema::not_checked(self.span, &path)
+            invalid_schema::not_checked(self.span, &path, first_error)
         };
         Some(with_cause(diagnostic, &loaded.schema, *file, first_error))
     }

@@ -16,7 +16,7 @@ use super::{Report, form, habits, limits};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, apply};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
-use crate::messages::invalid_policy::{self, CODE};
+use crate::messages::invalid_policy::{self, CODE, ExpectedOperand};
 use crate::messages::{invalid_reference, unresolved_predicate};
 use crate::semantic::condition::expr::{Binary, Call, Expr, Kind, Operator, StepKind, Traversal};
 use crate::semantic::condition::signs::{parentheses, without_parentheses};
@@ -58,6 +58,16 @@ enum ResultUse {
     Number,
     /// The operator compares the result with something that is neither, such as `null`.
     InvalidComparison,
+}
+
+impl ResultUse {
+    const fn expected(self) -> ExpectedOperand {
+        match self {
+            Self::Condition => ExpectedOperand::Boolean,
+            Self::Number => ExpectedOperand::Number,
+            Self::InvalidComparison => ExpectedOperand::Either,
+        }
+    }
 }
 
 /// Functions that assertions can call.
@@ -115,15 +125,15 @@ impl<'t> AssertionChecker<'_, '_, 't> {
                 None
             }
             Kind::String(text) => {
-                self.report.push(invalid_policy::string_operand(expr.span, text));
+                self.report.push(invalid_policy::string_operand(expr.span, text, usage.expected()));
                 None
             }
             Kind::Traversal(traversal) => {
                 let source = self.report.quote(expr.span);
                 self.report.push(if starts_path(&traversal.root.text) {
-                    invalid_policy::path_as_value(expr.span, &source)
+                    invalid_policy::path_as_value(expr.span, &source, usage.expected())
                 } else {
-                    invalid_policy::reference_as_value(expr.span, &source)
+                    invalid_policy::reference_as_value(expr.span, &source, usage.expected())
                 });
                 None
             }

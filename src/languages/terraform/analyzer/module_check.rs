@@ -105,7 +105,7 @@ impl<'a> ModuleCheck<'a> {
     fn check_fragment(&mut self) -> Option<Module> {
         let ModuleAnalysis { module, files, .. } = *self.analysis;
         let uses = self.queries.references().fragment_evidence(module);
-        let (_, reference) = uses.first()?;
+        let (file, reference) = uses.first()?;
         if is_whole_module(module, files) {
             return None;
         }
@@ -118,6 +118,9 @@ impl<'a> ModuleCheck<'a> {
 
         if module.is_complete {
             let local = module.find_by_names(SymbolKind::Local, &[reference.symbol.name()]);
+            // In `name = lower(var.name)`, `local.name` would be a cycle.
+            let local =
+                local.filter(|local| local.file != *file || !local.span.covers(reference.span));
             let local = local.map(|local| &*local.symbol.address);
             let variable = &reference.symbol.address;
             let diagnostic = unknown_symbol::fragment(reference.span, variable, local);

@@ -144,7 +144,13 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
             "run `rf lint` to check the code, or `rf check` to check its formatting too"
         }
         (None, "console") => "run `rf eval EXPRESSION` to print a value",
-        (None, "rules") => "run `rf lints` to list all lints",
+        (None, "rules") | (None | Some("lint" | "check"), "--list") => {
+            "run `rf lints` to list all lints"
+        }
+        (Some("fmt"), "-l") => "use `--check` to list the unformatted files",
+        (None, "hook" | "hooks" | "install-hook" | "install-hooks" | "pre-commit") => {
+            "`rf` does not install hooks; add `rf check` to pre-commit or a Git hook, as shown in `docs/hooks.md`"
+        }
         (None, "version") => "run `rf --version`",
         (None, "config") => {
             "run `rf init` to create `rf-lint.toml`, or `rf lint --show-settings FILE` to see a file's settings"

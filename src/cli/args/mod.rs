@@ -28,10 +28,11 @@ const EVERYDAY_COMMANDS: &str = "\
 Everyday commands:
   rf fmt         format all HCL files in this directory
   rf lint --fix  apply safe fixes, and report what's left
-  rf check       lint and check formatting without changing anything, for CI";
+  rf check       lint and check formatting without changing anything, for CI and hooks";
 
 const FURTHER_READING: &str = "\
-Run `rf help COMMAND` for details. The manual is in the `docs` directory of the source code.";
+Run `rf help COMMAND` for details. The manual is in the `docs` directory of the source code,
+and `docs/hooks.md` shows how to set up a pre-commit hook.";
 
 const CHECK_EXAMPLES: &str = "\
 Examples:

@@ -74,7 +74,7 @@ impl Formatter {
             return Formatted::Unchanged;
         }
 
-        if errors.is_empty() && file_type.kind.form != Form::Rootform {
+        if errors.is_empty() {
             errors = self.reader.duplicate_attributes(text);
         }
         if !errors.is_empty() {

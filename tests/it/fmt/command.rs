@@ -126,16 +126,12 @@ fn name_of_standard_input_selects_the_language() {
         .out("")
         .err_contains(&["error[syntax-error]", " --> x.json:1:1\n"]);
     run("main.tf", UNTIDY).status(0).out(TIDY);
-    run("x.hcl", twice)
-        .status(1)
-        .out("")
-        .err_contains(&["error[duplicate-attribute]", " --> x.hcl:3:1\n"]);
-    run("x.rf.hcl", twice).status(0).out(indoc! {r#"
-        concept "c" {
-          description = "a"
-          description = "b"
-        }
-    "#});
+    for name in ["x.hcl", "x.rf.hcl"] {
+        run(name, twice)
+            .status(1)
+            .out("")
+            .err_contains(&["error[duplicate-attribute]", &format!(" --> {name}:3:1\n")]);
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::canonical::Rejection;
 use super::checks::check_size;
 use super::{FormatContext, Formatted, Formatter, VariableFile};
 use crate::config::FmtStyle;
-use crate::source::file_types::{FileType, name_of_stdin};
+use crate::source::file_types::{FileType, name_by_blocks};
 use crate::source::text::BOM;
 use crate::syntax::directives::{CommentPosition, SkipScope, parse_skip};
 use crate::syntax::markdown::{CodeBlock, MarkdownFile};
@@ -55,7 +55,7 @@ pub(super) fn format(text: &str, style: &FmtStyle, formatter: &mut Formatter) ->
 
 fn context_of<'s>(block: &CodeBlock, style: &'s FmtStyle) -> FormatContext<'s> {
     let file_name = match block.language {
-        "hcl" => name_of_stdin(&block.code),
+        "hcl" => name_by_blocks(&block.code).unwrap_or("example.tfvars"),
         "rf" => "example.rf.hcl",
         "tfvars" => "example.tfvars",
         _ => "example.tf",

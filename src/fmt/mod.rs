@@ -54,7 +54,7 @@ pub enum Formatted {
 }
 
 impl Formatter {
-    /// Formats the `text` of a file of this type. The options apply to Rootform files.
+    /// Formats the `text` of a file of this type.
     pub fn format(&mut self, text: &str, file_type: FileType, options: Options) -> Formatted {
         self.format_in_context(text, &FormatContext::new(file_type, &options.style()))
     }

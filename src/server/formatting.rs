@@ -44,7 +44,7 @@ pub(super) fn format_on_type(
     let document = session.document(&params.text_document)?;
     let offset = document.positions.offset(params.position);
     let end_of_code = document.text[..offset].trim_end().len();
-    let settings = Options { order: false, literals: false, blank_lines: false };
+    let settings = Options { canonical: false, order: false, literals: false, blank_lines: false };
 
     format_items(&document, Span::at(end_of_code), |lines| {
         let old = &document.text[lines.clone()];

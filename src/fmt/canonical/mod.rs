@@ -39,29 +39,34 @@ use crate::config::{BlankLines, FmtStyle};
 use crate::text::byte_size;
 use std::fmt;
 
-/// The parts of the canonical form that can be turned off.
+/// Whether a text gets the canonical form, and which parts of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is a setting under `[fmt]`")]
 pub struct Options {
+    /// Whether languages other than Rootform get the canonical form. It's off by default.
+    ///
+    /// Unlike `rf fmt`, this doesn't exempt generated files or templates.
+    pub canonical: bool,
     /// Whether items are sorted into the order of the language.
     pub order: bool,
     /// Whether constant strings and integers are converted to plain literals.
     pub literals: bool,
-    /// Whether blocks are surrounded by blank lines.
+    /// Whether Rootform's blocks are surrounded by blank lines.
     pub blank_lines: bool,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Self { order: true, literals: true, blank_lines: true }
+        Self { canonical: false, order: true, literals: true, blank_lines: true }
     }
 }
 
 impl Options {
     pub(crate) fn style(self) -> FmtStyle {
-        let Self { order, literals, blank_lines } = self;
+        let Self { canonical, order, literals, blank_lines } = self;
         let blank_lines = if blank_lines { BlankLines::Everywhere } else { BlankLines::Nowhere };
-        let mut style = FmtStyle::default().with_canonical(false);
+        let mut style = FmtStyle::default().with_canonical(canonical);
         (style.order, style.literals, style.blank_lines) = (order, literals, blank_lines);
         style
     }

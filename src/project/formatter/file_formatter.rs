@@ -22,14 +22,22 @@ pub(in crate::project) fn style_of(path: &Path, config: &Config, files: Files<'_
     with_flag(config.style_for(path), files)
 }
 
-/// Like [`style_of`], with the default of `canonical` [filled in](FileFormatter::decided_style).
+/// Like [`style_of`], but if `canonical` is unset, it says whether the file gets that form.
 pub(in crate::project) fn decided_style_of(
     path: &Path,
     config: &Config,
     files: Files<'_>,
 ) -> FmtStyle {
     let style = &style_of(path, config, files);
-    FileFormatter { path, file_type: FileType::of(path), style, files }.decided_style()
+    let formatter = FileFormatter { path, file_type: FileType::of(path), style, files };
+
+    let is_canonical = style.canonical.unwrap_or_else(|| {
+        if formatter.file_type.language() == Language::Rootform {
+            return !formatter.is_generated();
+        }
+        formatter.may_be_canonical() && formatter.canonical_exemption().is_none()
+    });
+    style.clone().with_canonical(is_canonical)
 }
 
 /// Applies `--canonical`, which wins over the configuration.
@@ -171,10 +179,12 @@ impl<'a> FileFormatter<'a> {
                 || is_shared_name
         };
 
-        // The language of standard input without a name is only a guess.
+        // On standard input, a `group` may be a piece of a Nomad job.
+        let is_guessed_bake =
+            files.storage() == Storage::Excerpt && file_type.language() == Language::Bake;
         if !is_plain(file_type)
             || file_type.is_json
-            || files.storage() == Storage::Excerpt
+            || is_guessed_bake
             || (file_type == FileType::HCL && has_name_of_tool(path))
         {
             return None;
@@ -219,6 +229,7 @@ impl<'a> FileFormatter<'a> {
         work: impl FnOnce(FormatContext<'_>) -> T,
     ) -> T {
         let schema = self.schema();
+        let is_hcl2 = lint_file_grammar(self.path).is_some() || self.is_piped_attributes();
         work(FormatContext {
             schema: match &schema {
                 Ok(None) => FileSchema::None,
@@ -226,9 +237,20 @@ impl<'a> FileFormatter<'a> {
                 Err(_) => FileSchema::Unusable,
             },
             file_type,
-            hcl_version: lint_file_grammar(self.path).map(|_| HclVersion::Two),
+            hcl_version: is_hcl2.then_some(HclVersion::Two),
             ..self.context_by_name()
         })
+    }
+
+    /// Checks for standard input without a name or blocks, like `id = "${aws_vpc.main.id}"`. It's a piece of code that
+    /// someone has selected, and `terraform fmt -` would unwrap it too.
+    fn is_piped_attributes(self) -> bool {
+        self.files.storage() == Storage::Excerpt
+            && self
+                .files
+                .get::<ParsedFile>(self.path)
+                .document()
+                .is_some_and(|document| !document.top_level().iter().any(|item| item.is_block()))
     }
 
     fn canonical_exemption(self) -> Option<CanonicalExemption> {
@@ -237,13 +259,19 @@ impl<'a> FileFormatter<'a> {
             return Some(CanonicalExemption::OtherTool);
         }
 
-        // Fast path: most files start with a name, and so have no header to parse.
-        let may_have_header =
-            files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
-        if may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated() {
+        if self.is_generated() {
             return Some(CanonicalExemption::Generated);
         }
         needs_its_quotes(path, file_type, files).then_some(CanonicalExemption::NeedsItsQuotes)
+    }
+
+    fn is_generated(self) -> bool {
+        let Self { path, files, .. } = self;
+
+        // Fast path: most files start with a name, and so have no header to parse.
+        let may_have_header =
+            files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
+        may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated()
     }
 
     /// Returns why the file isn't sorted, if that's due to its schema.

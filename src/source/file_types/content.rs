@@ -2,7 +2,10 @@
 
 use super::{FileType, bake, nomad, terragrunt};
 use crate::suggest::similar_name;
+use crate::syntax::document::{Document, PlainText};
 use crate::syntax::native::Reader;
+use crate::syntax::reach::visit_parts;
+use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 use std::path::Path;
 
@@ -28,6 +31,8 @@ const BAKE_BLOCKS: &[BlockShape<'_>] = &[("group", 1), ("target", 1)];
 
 const TERRAGRUNT_BLOCKS: &[BlockShape<'_>] =
     &[("dependency", 1), ("generate", 1), ("include", 0), ("include", 1), ("remote_state", 0)];
+
+const TERRAGRUNT_STACK_BLOCKS: &[BlockShape<'_>] = &[("stack", 1), ("unit", 1)];
 
 const TERRAFORM_TEST_BLOCKS: &[BlockShape<'_>] = &[
     ("mock_data", 1),
@@ -78,12 +83,13 @@ pub(crate) const PLAIN_STDIN: &str = "stdin.hcl";
 /// The name of standard input if it contains one of these blocks. The first row that matches applies.
 ///
 /// Terraform comes last, since Packer, Bake and Terragrunt also have some of its blocks.
-const STDIN_NAMES: [(&[BlockShape<'_>], &str); 8] = [
+const STDIN_NAMES: [(&[BlockShape<'_>], &str); 9] = [
     (ROOTFORM_BLOCKS, UNNAMED),
     (NOMAD_BLOCKS, "stdin.nomad.hcl"),
     (PACKER_BLOCKS, "stdin.pkr.hcl"),
     (BAKE_BLOCKS, "docker-bake.hcl"),
     (TERRAGRUNT_BLOCKS, "terragrunt.hcl"),
+    (TERRAGRUNT_STACK_BLOCKS, "terragrunt.stack.hcl"),
     (TERRAFORM_TEST_BLOCKS, "stdin.tftest.hcl"),
     (TERRAFORM_QUERY_BLOCKS, "stdin.tfquery.hcl"),
     (TERRAFORM_BLOCKS, "stdin.tf"),
@@ -137,34 +143,71 @@ pub(crate) fn is_packer_template(text: &str, reader: &Reader) -> bool {
 
 /// Returns the name for a text on standard input, which determines its language.
 pub(crate) fn name_of_stdin(text: &str) -> &'static str {
+    name_by_blocks(text).unwrap_or_else(|| name_by_attributes(text))
+}
+
+/// Returns a file name for the language that the blocks of a text suggest, or `None` if it has no blocks.
+pub(crate) fn name_by_blocks(text: &str) -> Option<&'static str> {
     let mut reader = Reader::default();
     reader.read(text);
-
-    // Comments alone count as attributes, so that a file whose code is commented out keeps its form.
-    if top_level_blocks(text, &reader).next().is_none() {
-        return "stdin.tfvars";
-    }
+    top_level_blocks(text, &reader).next()?;
 
     for (blocks, name) in STDIN_NAMES {
         if has_any_block(text, &reader, blocks) {
-            return name;
+            return Some(name);
         }
     }
 
-    // A known block with a typo or the wrong labels is a mistake in that language.
+    // A known block with a typo or the wrong labels is a mistake in that language. The blocks of a stack are no
+    // evidence for that, since many formats have an `init` or a `stack` without a label.
     let resembles = |(block_type, labels): BlockShape<'_>,
                      &(known_type, known_labels): &BlockShape<'_>| {
         block_type == known_type
             || (labels == known_labels && similar_name(block_type, &[known_type]).is_some())
     };
     for (blocks, name) in STDIN_NAMES {
-        if top_level_blocks(text, &reader)
-            .any(|block| blocks.iter().any(|known| resembles(block, known)))
+        if blocks != TERRAGRUNT_STACK_BLOCKS
+            && top_level_blocks(text, &reader)
+                .any(|block| blocks.iter().any(|known| resembles(block, known)))
         {
-            return name;
+            return Some(name);
         }
     }
-    PLAIN_STDIN
+    Some(PLAIN_STDIN)
+}
+
+/// Returns the name for a text without blocks. Comments alone are treated as a variable file, so that a file whose code
+/// is commented out keeps its form.
+fn name_by_attributes(text: &str) -> &'static str {
+    let mut reader = Reader::default();
+    let is_valid = reader.read(text).is_empty();
+    let Reader { tokens, outline } = &reader;
+    let document = Document::Native { text, tokens, outline };
+    if !is_valid || !has_call_or_reference(document) {
+        return "stdin.tfvars";
+    }
+
+    let sets = |name| document.top_level().find(name).is_some();
+    if sets("inputs") {
+        "terragrunt.hcl"
+    } else if sets("where") || sets("assert") {
+        UNNAMED
+    } else {
+        PLAIN_STDIN
+    }
+}
+
+/// Checks for code that a variable file can't have. A bare word is more likely a string that lacks its quotes.
+fn has_call_or_reference(document: Document<'_>) -> bool {
+    let mut is_found = false;
+    let may_have_one = |source: &str| source.contains(['(', '.', '[']);
+
+    document.expressions(PlainText::None).visit_trees(may_have_one, |tree| {
+        let chains = selections(tree);
+        is_found |= chains.iter().any(|chain| chain.root.is_some() && !chain.steps.is_empty());
+        visit_parts(tree.expression(), &mut |part, _| is_found |= part.is_func_call());
+    });
+    is_found
 }
 
 /// Checks whether the file at `path` is a text template, although its name ends with `.hcl`.

@@ -16,8 +16,8 @@ mod unrelated;
 mod version_files;
 
 pub(crate) use content::{
-    PLAIN_STDIN, UNNAMED, is_backend_file, is_packer_template, is_template, name_of_stdin,
-    needs_content,
+    PLAIN_STDIN, UNNAMED, is_backend_file, is_packer_template, is_template, name_by_blocks,
+    name_of_stdin, needs_content,
 };
 pub(crate) use family::Family;
 pub(crate) use hcl::has_name_of_tool;

@@ -16,7 +16,8 @@ thread_local! {
 pub(crate) fn assert_canonical_form_is_stable(text: &str) {
     FORMATTER.with_borrow_mut(|formatter| {
         for on in [true, false] {
-            let options = Options { order: on, literals: on, blank_lines: on };
+            let options =
+                Options { order: on, literals: on, blank_lines: on, ..Options::default() };
             assert_stable_with(text, FileType::ROOTFORM, options, formatter);
         }
         assert_stable_with(text, FileType::TERRAFORM, Options::default(), formatter);

@@ -50,7 +50,7 @@ proptest! {
         literals in any::<bool>(),
         blank_lines in any::<bool>(),
     ) {
-        check_canonical_form(&text, Options { order, literals, blank_lines }, false)?;
+        check_canonical_form(&text, Options { order, literals, blank_lines, ..Options::default() }, false)?;
     }
 
     #[test]

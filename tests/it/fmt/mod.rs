@@ -4,3 +4,4 @@ mod command;
 mod full;
 mod layout;
 mod same_values;
+mod standard_input;

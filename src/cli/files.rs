@@ -3,7 +3,8 @@
 use super::args::FileArgs;
 use super::output::CommandOutput;
 use super::output::problems::{
-    report_config_errors, report_open_error, report_problems, unused_tflint_config,
+    report_config_errors, report_config_warnings, report_open_error, report_problems,
+    unused_tflint_config,
 };
 use super::output::progress::Progress;
 use super::status::Status;
@@ -135,6 +136,18 @@ pub(super) fn open(
     Ok(CommandInput::Files(Box::new(project)))
 }
 
+/// Opens `paths` for a command that doesn't take the usual flags for files. On failure, returns the exit status.
+pub(super) fn open_paths(
+    paths: &[PathBuf],
+    options: Overrides,
+    output: &mut CommandOutput,
+) -> Result<Project, Status> {
+    let project =
+        Project::open(paths, options).map_err(|errors| report_config_errors(&errors, output))?;
+    report_config_warnings(&project.config_warnings(), output);
+    Ok(project)
+}
+
 /// Explains the errors that result if `--config` is given a configuration of `tflint`, or a key without a value.
 fn note_misused_config_flag(args: &FileArgs, output: &mut CommandOutput) {
     let Some(path) = args.config.file() else { return };
@@ -191,6 +204,8 @@ fn open_stdin(
 
 /// Prints warnings that never affect the exit code.
 fn warn_of_ineffective_settings(project: &Project, output: &mut CommandOutput) {
+    report_config_warnings(&project.config_warnings(), output);
+
     for path in project.misnamed_configs() {
         let path = path.with_slashes();
         output.warning(&format!(
@@ -322,9 +337,9 @@ fn has_file_extension(path: &Path) -> bool {
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.
-pub(super) fn custom_lints(
-    options: Overrides,
-    output: &mut CommandOutput,
-) -> Result<Vec<Arc<CustomLint>>, Status> {
-    Project::custom_lints_here(options).map_err(|errors| report_config_errors(&errors, output))
+pub(super) fn custom_lints(output: &mut CommandOutput) -> Result<Vec<Arc<CustomLint>>, Status> {
+    let project = Project::open_configuration(Overrides::default())
+        .map_err(|errors| report_config_errors(&errors, output))?;
+    report_config_warnings(&project.config_warnings(), output);
+    Ok(project.custom_lints_here())
 }

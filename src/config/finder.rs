@@ -174,6 +174,16 @@ impl ConfigFinder {
         configs
     }
 
+    /// Returns the warnings about the configurations that were read so far, each of them once.
+    pub(crate) fn warnings(&self) -> Vec<ConfigError> {
+        let configs = self.loaded_configs();
+        let mut warnings: Vec<_> =
+            configs.iter().flat_map(|config| &config.settings.warnings).cloned().collect();
+        warnings.sort_by(|a, b| (&a.path, a.span).cmp(&(&b.path, b.span)));
+        warnings.dedup();
+        warnings
+    }
+
     /// Returns the files with one of the [`WRONG_NAMES`] in the directories that were searched so far, unless a
     /// configuration extends them.
     pub(crate) fn misnamed(&self) -> Vec<PathBuf> {

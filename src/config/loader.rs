@@ -71,7 +71,10 @@ impl<'a> ConfigLoader<'a> {
             return (Config { inputs, ..Config::invalid() }, vec![error]);
         }
 
-        let loaded = self.load_file(self.path, source).unwrap_or_default();
+        let mut loaded = self.load_file(self.path, source).unwrap_or_default();
+        for warning in &mut loaded.settings.warnings {
+            *warning = self.redact(warning);
+        }
 
         let mut errors: Vec<_> = self.errors.iter().map(|error| self.redact(error)).collect();
         errors.dedup();

@@ -121,6 +121,8 @@ pub(crate) struct Settings {
     pub(crate) provider_schemas: Vec<PathBuf>,
     /// Whether `[terraform] builtin-providers` is turned off.
     pub(crate) ignores_builtin_providers: bool,
+    /// The keys that have no effect, but have always been accepted. Those of extended configurations are included.
+    pub(crate) warnings: Vec<ConfigError>,
 }
 
 /// The dialects that policies can refer to.

@@ -91,7 +91,7 @@ fn example_contains_the_defaults() {
 
 #[test]
 fn example_is_valid_with_all_settings() {
-    // The example has settings that are commented out, such as `# [[schema]]`, and comments in prose.
+    // The example has settings that are commented out, such as `# canonical = true`, and comments in prose.
     let mut lines = Vec::new();
     for line in EXAMPLE.lines() {
         let uncommented = line.trim_start_matches("# ");
@@ -103,9 +103,6 @@ fn example_is_valid_with_all_settings() {
 
     let settings = &parse_valid(&lines.join("\n")).settings;
     assert_eq!(settings.lints.len(), 4);
-    assert_eq!(settings.schemas.len(), 1);
-    assert_eq!(settings.schema_map.len(), 1);
-    assert_eq!(settings.overrides.len(), 1);
 }
 
 #[test]

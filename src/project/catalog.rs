@@ -14,14 +14,17 @@ use std::path::Path;
 use std::sync::Arc;
 
 impl Project {
-    /// Returns the custom lints of the current directory, or the errors in its configuration.
-    pub(crate) fn custom_lints_here(
-        options: Overrides,
-    ) -> Result<Vec<Arc<CustomLint>>, Vec<ConfigError>> {
+    /// Opens a project without files, which has the configuration of the current directory.
+    pub(crate) fn open_configuration(options: Overrides) -> Result<Self, Vec<ConfigError>> {
         let project = Self::empty(&[], options);
-        let lints = project.custom_lints_of(Path::new(FILE_NAME));
+        project.workspace.finder.for_file(Path::new(FILE_NAME));
         project.check_config()?;
-        Ok(lints)
+        Ok(project)
+    }
+
+    /// Returns the custom lints of the current directory.
+    pub(crate) fn custom_lints_here(&self) -> Vec<Arc<CustomLint>> {
+        self.custom_lints_of(Path::new(FILE_NAME))
     }
 
     /// Returns the custom lints of the configuration of the file at `path`.

@@ -52,19 +52,23 @@ impl NewConfig {
         write_whole(Path::new(FILE_NAME), overwrite, |file| file.write_all(text.as_bytes()))
     }
 
+    /// Returns the text, which ends with `[lints]`, so that a level can be appended to it.
     fn text(&self) -> String {
+        let settings = self.starting_text();
         let Some(TflintConversion { path, result: Ok(converted) }) = &self.tflint else {
-            return self.text_with_lints("");
+            return settings;
         };
 
-        let lint_lines =
-            format!("# Converted from `{}`.\n{}", path.with_slashes(), converted.lint_lines);
         let environment_table = converted.environment_table.as_deref().unwrap_or_default();
-        self.text_with_lints(&lint_lines) + environment_table
+        format!(
+            "{}\n# Converted from `{}`.\n{}",
+            settings.replacen("\n[lints]\n", &format!("{environment_table}\n[lints]\n"), 1),
+            path.with_slashes(),
+            converted.lint_lines
+        )
     }
 
-    /// Returns the settings, with `lint_lines` at the end of the table `[lints]`.
-    fn text_with_lints(&self, lint_lines: &str) -> String {
+    fn starting_text(&self) -> String {
         let extension = self.extends.as_deref().map_or_default(|path| {
             format!(
                 "# The settings of the following file apply here too, unless this one changes them.\n\
@@ -73,19 +77,12 @@ impl NewConfig {
             )
         });
 
-        let settings = match self.settings {
-            StartingSettings::Defaults if self.extends.is_some() => {
-                return format!("{extension}[lints]\n{lint_lines}");
+        extension
+            + match self.settings {
+                StartingSettings::Defaults if self.extends.is_some() => "[lints]\n",
+                StartingSettings::Defaults => EXAMPLE,
+                StartingSettings::Recommended => RECOMMENDED,
             }
-            StartingSettings::Defaults => EXAMPLE,
-            StartingSettings::Recommended => RECOMMENDED,
-        };
-        if lint_lines.is_empty() {
-            return extension + settings;
-        }
-
-        // In both, `[link]` is the table after `[lints]`.
-        extension + &settings.replacen("\n[link]", &format!("\n{lint_lines}\n[link]"), 1)
     }
 }
 

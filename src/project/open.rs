@@ -237,6 +237,11 @@ impl Project {
         errors
     }
 
+    /// Returns the warnings about all configurations that were read.
+    pub(crate) fn config_warnings(&self) -> Vec<ConfigError> {
+        self.workspace.finder.warnings()
+    }
+
     /// Returns the errors of a `--config terraform.version` if a Terraform file has no tool, or no configuration does.
     fn version_errors(&self) -> Vec<ConfigError> {
         if self.scope.options.config_flags.settings.is_empty() {

@@ -4,6 +4,7 @@ pub(crate) use super::analyzers::schema_documents;
 
 use super::secrets::hide_outside_files;
 use super::{OpenError, Overrides, Problem};
+use crate::config::ConfigError;
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::messages::unresolved_schema;
@@ -26,6 +27,8 @@ pub(crate) struct SchemaDocument {
     pub(crate) source: Source,
     /// The schema, with its errors.
     pub(crate) loaded: Loaded,
+    /// The warnings about its configuration.
+    pub(crate) config_warnings: Vec<ConfigError>,
 }
 
 impl SchemaDocument {
@@ -42,7 +45,7 @@ impl SchemaDocument {
         }
 
         let loaded = Schemas::new(None, strict, documents).load(path, &source.text, &config);
-        Ok(Self { source, loaded })
+        Ok(Self { source, loaded, config_warnings: finder.warnings() })
     }
 
     /// Returns the errors in the document itself, without those in imported documents.

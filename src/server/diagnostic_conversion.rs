@@ -89,7 +89,11 @@ impl SessionView<'_> {
         Some(DiagnosticRelatedInformation { location, message: related.message.clone() })
     }
 
-    pub(super) fn config_error(self, error: &ConfigError) -> gen_lsp_types::Diagnostic {
+    pub(super) fn config_error(
+        self,
+        level: Level,
+        error: &ConfigError,
+    ) -> gen_lsp_types::Diagnostic {
         let message = match &error.help {
             Some(help) => format!("{}\nhelp: {help}", error.message),
             None => error.message.clone(),
@@ -97,7 +101,7 @@ impl SessionView<'_> {
 
         gen_lsp_types::Diagnostic {
             range: self.positions(&error.path, &error.text).range(error.span.unwrap_or_default()),
-            severity: Some(DiagnosticSeverity::Error),
+            severity: Some(severity(level)),
             source: Some("rf".to_owned()),
             message: Message::String(message),
             ..gen_lsp_types::Diagnostic::default()

@@ -91,7 +91,7 @@ impl Session {
 
         // Whether a suppression in an open document is unused depends on the other files too.
         let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
-        paths.extend(self.config_errors().map(|error| config_path(&error)));
+        paths.extend(self.config_problems().map(|(_, problem)| config_path(&problem)));
         paths.extend(iter::from_fn(|| self.progress.unpublished.pop_first()).take(FILES_AT_ONCE));
         self.publish(paths);
 
@@ -112,8 +112,12 @@ impl Session {
         }
     }
 
-    fn config_errors(&self) -> impl Iterator<Item = ConfigError> {
-        self.folders.iter().flat_map(|folder| folder.project.config_errors())
+    fn config_problems(&self) -> impl Iterator<Item = (Level, ConfigError)> {
+        self.folders.iter().flat_map(|ProjectFolder { project, .. }| {
+            let errors = project.config_errors().into_iter().map(|error| (Level::Deny, error));
+            errors
+                .chain(project.config_warnings().into_iter().map(|warning| (Level::Warn, warning)))
+        })
     }
 
     /// Sends the diagnostics of each file for which they have changed.
@@ -159,9 +163,9 @@ impl Session {
     /// Returns the diagnostics that the client has to show for a file.
     fn current_diagnostics(&self, path: &Path) -> PublishedDiagnostics {
         let mut diagnostics: Vec<_> = self
-            .config_errors()
-            .filter(|error| config_path(error) == path)
-            .map(|error| self.view().config_error(&error))
+            .config_problems()
+            .filter(|(_, problem)| config_path(problem) == path)
+            .map(|(level, problem)| self.view().config_error(level, &problem))
             .collect();
 
         let document = self.documents.get(path);

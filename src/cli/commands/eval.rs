@@ -3,8 +3,8 @@
 use crate::cli::args::config_flag::ConfigFlag;
 use crate::cli::args::environment_flags::EnvironmentFlags;
 use crate::cli::args::{Color, TextOrJson};
+use crate::cli::files;
 use crate::cli::output::CommandOutput;
-use crate::cli::output::problems::report_config_errors;
 use crate::cli::status::Status;
 use crate::config::ConfigFlags;
 use crate::diagnostic::{Diagnostic, Level};
@@ -129,8 +129,7 @@ fn open(args: &EvalArgs, output: &mut CommandOutput) -> Result<Project, Status> 
         config_flags: ConfigFlags { settings: args.config.settings(), ..ConfigFlags::default() },
         ..Overrides::default()
     };
-    Project::open(slice::from_ref(&args.directory), options)
-        .map_err(|errors| report_config_errors(&errors, output))
+    files::open_paths(slice::from_ref(&args.directory), options, output)
 }
 
 fn warn_of_ignored_inputs(

@@ -7,7 +7,7 @@ use crate::cli::status::Status;
 use crate::diagnostic::lint_aliases::suggest_lint;
 use crate::lint::MISTAKES;
 use crate::project::catalog::CustomLint;
-use crate::project::{Overrides, manual};
+use crate::project::manual;
 use crate::suggest::{did_you_mean, similar_name};
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ fn find_page(name: &str, output: &mut CommandOutput) -> Result<String, Status> {
         return Ok(page);
     }
 
-    let custom_lints = files::custom_lints(Overrides::default(), output)?;
+    let custom_lints = files::custom_lints(output)?;
     match custom_lints.iter().find(|lint| lint.name == name) {
         Some(lint) => Ok(lint.page()),
         None if name == CustomLint::GROUP => Ok(manual::custom_group_page(&custom_lints)),

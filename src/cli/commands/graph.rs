@@ -1,8 +1,9 @@
 //! `rf graph`: draws a Rootform dialect.
 
 use crate::cli::args::Color;
+use crate::cli::files;
 use crate::cli::output::CommandOutput;
-use crate::cli::output::problems::{report_config_errors, report_problems};
+use crate::cli::output::problems::report_problems;
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::project::rootform::dialect_graph::DialectGraphError;
@@ -52,9 +53,9 @@ pub(super) enum GraphFormat {
 /// Runs the command.
 pub(crate) fn run(args: &GraphArgs) -> Status {
     let mut output = CommandOutput::new(args.color);
-    let status = match Project::open(&args.paths, Overrides::default()) {
+    let status = match files::open_paths(&args.paths, Overrides::default(), &mut output) {
         Ok(mut project) => print_graph(&mut project, args, &mut output),
-        Err(errors) => report_config_errors(&errors, &mut output),
+        Err(status) => status,
     };
     output.finish(status)
 }

@@ -4,7 +4,6 @@ use crate::cli::args::{Color, LintsArgs, TableFormat};
 use crate::cli::files;
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
-use crate::project::Overrides;
 use crate::project::catalog::{LintRow, lint_rows};
 use crate::report::wrapped;
 use crate::source::file_types::Language;
@@ -15,7 +14,7 @@ pub(crate) fn run(args: &LintsArgs) -> Status {
     let mut output = CommandOutput::new(Color::Auto);
 
     // With an invalid configuration, the built-in lints are still listed.
-    let custom_lints = files::custom_lints(Overrides::default(), &mut output).unwrap_or_default();
+    let custom_lints = files::custom_lints(&mut output).unwrap_or_default();
     let lints = lint_rows(&custom_lints, args.language.as_deref().and_then(Language::named));
 
     let text = match args.format {

@@ -1,9 +1,10 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
 use crate::cli::args::{Color, JobsFlag};
+use crate::cli::files;
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::{listed_name, print_diff, print_rename};
-use crate::cli::output::problems::{report_config_errors, report_problems};
+use crate::cli::output::problems::report_problems;
 use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
@@ -56,9 +57,9 @@ fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
     // Rootform also reads files that git ignores.
     let overrides =
         Overrides { no_ignore: true, threads: args.jobs.threads, ..Overrides::default() };
-    let mut project = match Project::open(&args.paths, overrides) {
+    let mut project = match files::open_paths(&args.paths, overrides, output) {
         Ok(project) => project,
-        Err(errors) => return report_config_errors(&errors, output),
+        Err(status) => return status,
     };
     project.expect_one_command();
     note_if_only_terraform(&project, output);

@@ -3,9 +3,7 @@
 use crate::cli::args::FileArgs;
 use crate::cli::files;
 use crate::cli::output::CommandOutput;
-use crate::cli::output::problems::report_config_errors;
 use crate::cli::status::Status;
-use crate::project::Project;
 use crate::source::describe_io_error;
 use crate::text::{PathText, counted, on_one_line};
 use std::path::{Path, PathBuf};
@@ -18,9 +16,10 @@ pub(crate) fn run(export: &Path, args: &FileArgs, output: &mut CommandOutput) ->
         [directory] if directory.is_dir() => directory.clone(),
         _ => return output.usage_error("`--save` takes one directory, which has the lock file"),
     };
-    let project = match Project::open(slice::from_ref(&directory), files::options(args)) {
+    let project = match files::open_paths(slice::from_ref(&directory), files::options(args), output)
+    {
         Ok(project) => project,
-        Err(errors) => return report_config_errors(&errors, output),
+        Err(status) => return status,
     };
     let schema_files = match project.schema_files(export, &directory) {
         Ok(schema_files) => schema_files,

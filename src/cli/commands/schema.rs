@@ -3,7 +3,7 @@
 
 use crate::cli::args::{Color, SchemaCheckArgs, SchemaCommand, SchemaInferArgs};
 use crate::cli::output::CommandOutput;
-use crate::cli::output::problems::{report_open_error, unreadable_entry};
+use crate::cli::output::problems::{report_config_warnings, report_open_error, unreadable_entry};
 use crate::cli::status::Status;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::Levels;
@@ -49,9 +49,17 @@ fn check(args: &SchemaCheckArgs, output: &mut CommandOutput) -> Status {
     let mut status = Status::Success;
     let mut counts = Counts::default();
     let mut unreadable_count = 0;
+    let mut config_warnings = Vec::new();
     for path in &args.paths {
         match SchemaDocument::open(path, args.strict_schemas) {
-            Ok(document) => counts += print_diagnostics(path, &document, &mut reporter, output),
+            Ok(document) => {
+                // Most documents share their configuration.
+                if document.config_warnings != config_warnings {
+                    config_warnings.clone_from(&document.config_warnings);
+                    report_config_warnings(&config_warnings, output);
+                }
+                counts += print_diagnostics(path, &document, &mut reporter, output);
+            }
             Err(error) => {
                 status = status.max(report_open_error(&error, output));
 
@@ -103,6 +111,7 @@ fn convert(
         Ok(document) => document,
         Err(error) => return report_open_error(&error, output),
     };
+    report_config_warnings(&document.config_warnings, output);
 
     let Some(text) = render(&document) else {
         report_errors(&document.source, document.errors(), document.loaded.secrets(), output);

@@ -31,7 +31,7 @@ pub(crate) fn report_open_error(error: &OpenError, output: &mut CommandOutput) -
 
 pub(crate) fn report_config_errors(errors: &[ConfigError], output: &mut CommandOutput) -> Status {
     for error in errors.iter().take(MAX_CONFIG_ERRORS) {
-        report_config_error(error, output);
+        report_config_error(error, Level::Deny, output);
     }
     if errors.len() > MAX_CONFIG_ERRORS {
         output.note(&format!("{} more configuration errors", errors.len() - MAX_CONFIG_ERRORS));
@@ -39,16 +39,25 @@ pub(crate) fn report_config_errors(errors: &[ConfigError], output: &mut CommandO
     Status::Usage
 }
 
-fn report_config_error(error: &ConfigError, output: &mut CommandOutput) {
+pub(crate) fn report_config_warnings(warnings: &[ConfigError], output: &mut CommandOutput) {
+    for warning in warnings.iter().take(MAX_CONFIG_ERRORS) {
+        report_config_error(warning, Level::Warn, output);
+    }
+}
+
+fn report_config_error(error: &ConfigError, level: Level, output: &mut CommandOutput) {
     let Some(span) = error.span else {
-        output.error(&error.message);
+        match level {
+            Level::Warn => output.warning(&error.message),
+            _ => output.error(&error.message),
+        }
         return;
     };
 
     let path = error.path.with_slashes();
     let excerpt = LabeledSpan { path: &path, text: &error.text, span, label: "" };
     let text = report::message_with_secrets(
-        Level::Deny,
+        level,
         &error.message,
         Some(&excerpt),
         &secrets_in_configuration(&error.text),

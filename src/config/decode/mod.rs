@@ -280,6 +280,10 @@ impl ConfigDecoder<'_> {
             }
 
             let Some(path) = self.string(url, value) else { continue };
+            if !url.contains(':') {
+                settings.warnings.push(self.stray_key_warning(key, value));
+            }
+
             let url = located(url.to_owned(), key);
             settings.schema_map.push(SchemaMapping { url, path: self.joined_path(path) });
         }

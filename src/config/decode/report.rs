@@ -65,6 +65,26 @@ impl ConfigDecoder<'_> {
         self.report_with_help(key.span().into(), format!("unknown key `{name}` {place}"), help);
     }
 
+    /// Returns the warning for a key in `[schema-map]` that isn't a URL. It was probably appended to the file.
+    pub(super) fn stray_key_warning(
+        &self,
+        key: &TomlKey<'_>,
+        value: &TomlValue<'_>,
+    ) -> ConfigError {
+        let name = key.get_ref().as_ref();
+        let help = if lints::is_level(value) {
+            "move it to `[lints]`".to_owned()
+        } else {
+            where_to_move(name).unwrap_or_else(|| {
+                "move it to its own table, or write a prefix like `\"https://example.com/\"`"
+                    .to_owned()
+            })
+        };
+
+        let message = format!("`{name}` has no effect in `[schema-map]`, whose keys are URLs");
+        ConfigError::new(self.path, self.text, key.span().into(), message).help(help)
+    }
+
     /// Returns the help for a key or table that another tool's configuration has.
     fn help_for_foreign_key(&self, name: &str, value: &TomlValue<'_>) -> Option<String> {
         if name == "format" && value.get_ref().is_table() {

@@ -226,3 +226,19 @@ fn a_worker_answers_like_the_program() {
         assert_eq!(dir.rf(args), finish(&mut dir.command(args), b"").status(status));
     }
 }
+
+#[test]
+fn a_level_can_be_appended_to_a_new_configuration() {
+    let tflint = "config {\n  variables = [\"stage=dev\"]\n}\n";
+    for (args, other_file) in [
+        (&["init"][..], ("notes.txt", "")),
+        (&["init", "--recommended"], ("notes.txt", "")),
+        (&["init"], (".tflint.hcl", tflint)),
+    ] {
+        let dir = TestDir::new(&[("a.hcl", "// A comment.\n"), other_file]);
+        dir.rf(args).status(0);
+
+        dir.write("rf-lint.toml", dir.read("rf-lint.toml") + "slash-comment = \"deny\"\n");
+        dir.rf(&["lint", "a.hcl"]).status(1).out_contains(&["error[slash-comment]"]);
+    }
+}

@@ -17,7 +17,7 @@ use super::format_command::format_advice;
 use crate::cli::files;
 use crate::cli::files::{CommandInput, PathMeaning};
 use crate::cli::output::CommandOutput;
-use crate::cli::output::problems::{unreadable_entry, unused_tflint_config};
+use crate::cli::output::problems::{report_config_errors, unreadable_entry, unused_tflint_config};
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::diagnostic::lint_aliases::suggest_lint;
@@ -201,7 +201,9 @@ fn check_lint_names(
         return Ok(());
     }
 
-    let mut custom_lints = files::custom_lints(files::options(&args.files), output)?;
+    let mut custom_lints = Project::open_configuration(files::options(&args.files))
+        .map_err(|errors| report_config_errors(&errors, output))?
+        .custom_lints_here();
     if let Some(project) = project {
         custom_lints.extend(project.custom_lints());
     }

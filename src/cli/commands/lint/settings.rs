@@ -1,13 +1,14 @@
 //! `--show-settings`: prints what applies to a file.
 
-use crate::cli::output::problems::{report_config_errors, report_problems};
+use crate::cli::files;
+use crate::cli::output::problems::report_problems;
 use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
 use crate::cli::status::Status;
 use crate::text::PathText;
 
 use crate::config::shown::ShownSetting;
-use crate::project::{FileSettings, Overrides, Project};
+use crate::project::{FileSettings, Overrides};
 use std::path::Path;
 
 /// Prints the settings of the file at `path`.
@@ -21,9 +22,9 @@ pub(super) fn show(path: &Path, mut options: Overrides, output: &mut CommandOutp
 
     // An excluded file has to be opened too, to say that it is excluded.
     options.force_exclude = false;
-    let mut project = match Project::open(&[path.to_owned()], options) {
+    let mut project = match files::open_paths(&[path.to_owned()], options, output) {
         Ok(project) => project,
-        Err(errors) => return report_config_errors(&errors, output),
+        Err(status) => return status,
     };
     if !project.problems().is_empty() {
         return report_problems(project.problems(), output);

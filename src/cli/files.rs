@@ -9,6 +9,7 @@ use super::output::problems::{
 use super::output::progress::Progress;
 use super::status::Status;
 use crate::config::{ConfigChoice, ConfigFlags, FILE_NAME, Globs};
+use crate::diagnostic::omission::SkipCause;
 use crate::project::catalog::CustomLint;
 use crate::project::{OpenError, Overrides, Problem, Project, Stdin, UncheckedReason};
 use crate::quoting::quote_for_shell;
@@ -260,6 +261,7 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
     let describe = |reason: &UncheckedReason| match reason {
         UncheckedReason::DisabledLanguage => "files whose language is not in `languages`",
         UncheckedReason::Ignored => "files that `.gitignore` or another ignore file matches",
+        UncheckedReason::Skipped(SkipCause::NotRootform) => "`*.rf` files without a Rootform block",
         _ => "excluded paths",
     };
     let exception = match reasons.iter().map(describe).collect::<Vec<_>>().as_slice() {
@@ -270,6 +272,9 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
     output.warning(&format!("no HCL files found{location}{exception}"));
     if reasons.contains(&UncheckedReason::Ignored) {
         output.help("pass `--no-ignore` to include the ignored files");
+    }
+    if reasons.contains(&UncheckedReason::Skipped(SkipCause::NotRootform)) {
+        output.help("other programs also use `*.rf`; rename plain HCL files to `*.hcl`");
     }
 }
 

@@ -102,7 +102,7 @@ impl Globs {
     }
 
     /// Checks whether a glob spells out the name of the directory at `path`, as `.ci` and `.ci/**/*.tf` do for `.ci`.
-    /// A wildcard such as `**` doesn't. Only meant for directories that a search skips: hidden ones and `vendor`.
+    /// A wildcard such as `**` doesn't. Only meant for what a search skips: hidden directories and files, and `vendor`.
     pub(crate) fn names_skipped_directory(&self, path: &Path) -> bool {
         self.groups.iter().any(|group| {
             let prefixes = group.patterns.iter().flat_map(skipped_directory_prefixes).collect();

@@ -101,6 +101,7 @@ pub(crate) use settings::FileSettings;
 pub(crate) use terraform::copied_files::CopiedFileHint;
 
 use crate::db::{Storage, Workspace, parent};
+use crate::diagnostic::omission::SkipCause;
 use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
 use discovery::RunScope;
@@ -268,6 +269,9 @@ impl Project {
         let reasons = [
             self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
             self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),
+            self.files
+                .has_foreign_legacy_file
+                .then_some(UncheckedReason::Skipped(SkipCause::NotRootform)),
             has_ignored_files.then_some(UncheckedReason::Ignored),
         ];
         reasons.into_iter().flatten()

@@ -2,7 +2,7 @@
 
 use super::affected::RunChange;
 use super::diagnostics::baseline::Baselines;
-use super::discovery::unrelated::is_foreign_json;
+use super::discovery::unrelated::{is_foreign_json, why_unrelated};
 use super::discovery::{PathFilter, RunScope, UncheckedReason, is_unrelated};
 use super::file::config_errors;
 use super::file::list::FileList;
@@ -11,7 +11,6 @@ use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, Stdin};
 use crate::config::{self, ConfigChoice, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
-use crate::diagnostic::omission::SkipCause;
 use crate::schema::find::Schemas;
 use crate::source::MAX_FILE_SIZE;
 use crate::source::file_types::{PLAIN_STDIN, Semantics, UNNAMED, is_template, name_of_stdin};
@@ -139,7 +138,8 @@ impl Project {
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
         if project.is_stdin_unrelated() {
-            project.discovery().skip_last(SkipCause::Unrelated);
+            let cause = why_unrelated(&project.files[0].entry);
+            project.discovery().skip_last(cause);
         }
         Ok(Stdin::Project(Box::new(project)))
     }

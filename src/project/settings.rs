@@ -142,7 +142,7 @@ impl Project {
             UncheckedReason::Skipped(SkipCause::ShellSettings)
         } else if has_other_format(&entry, &self.workspace) {
             if entry.file_type == FileType::LEGACY_ROOTFORM {
-                UncheckedReason::ForeignLegacyFile
+                UncheckedReason::Skipped(SkipCause::NotRootform)
             } else {
                 UncheckedReason::OtherFormat
             }

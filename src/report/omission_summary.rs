@@ -19,8 +19,12 @@ const MAX_LINES: usize = 3;
 const MAX_PATHS: usize = 2;
 
 /// The kinds that come first and are listed by path. A single item of these can stand for most of a repository.
-const WHOLE_PATHS: [OmissionKind; 3] =
-    [OmissionKind::HiddenDirectory, OmissionKind::VariableFile, OmissionKind::Schema];
+const WHOLE_PATHS: [OmissionKind; 4] = [
+    OmissionKind::HiddenDirectory,
+    OmissionKind::HiddenFile,
+    OmissionKind::VariableFile,
+    OmissionKind::Schema,
+];
 
 pub(super) fn summary(omissions: &[(PathBuf, Omission)]) -> String {
     providers_without_schema(omissions) + &biggest_gaps(omissions)

@@ -44,7 +44,7 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
         .inspect(|input| note_unused_schema(args, input, &mut output));
     let status = match input {
         Ok(CommandInput::Files(mut project)) => {
-            for (path, reason) in project.hidden_directories() {
+            for (path, Omission { reason, .. }) in project.hidden_paths() {
                 output.warning(&format!("skipped `{}`: {reason}", path.with_slashes()));
             }
 

@@ -38,8 +38,11 @@ use std::sync::Arc;
 pub(crate) enum OmissionKind {
     /// A file that isn't HCL 2, a Nomad pack's job template, or a `rootform.lock` in an unknown format.
     File,
-    /// HCL files in a hidden directory.
+    /// HCL files in a hidden directory, or a hidden `*.hcl` file.
     HiddenDirectory,
+    /// A hidden `*.hcl` file. Programs know this kind as `hidden-directory`.
+    #[value(skip)]
+    HiddenFile,
     /// References in an incomplete module, or in a Rootform file with no manifest.
     Names,
     /// The names in Rootform sources. Programs know this kind as `names`.
@@ -95,7 +98,7 @@ impl OmissionKind {
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::File => "file",
-            Self::HiddenDirectory => "hidden-directory",
+            Self::HiddenDirectory | Self::HiddenFile => "hidden-directory",
             Self::Names | Self::RootformNames => "names",
             Self::Schema => "schema",
             Self::ModuleCall | Self::Unit => "module-call",
@@ -123,6 +126,7 @@ impl OmissionKind {
             Self::File => counted(count, "skipped file"),
             Self::HiddenDirectory if count == 1 => "1 hidden directory".to_owned(),
             Self::HiddenDirectory => format!("{count} hidden directories"),
+            Self::HiddenFile => counted(count, "hidden file"),
             Self::Names => format!("references in {}", counted(count, "module")),
             Self::RootformNames => format!("references in {}", counted(count, "Rootform source")),
             Self::Schema => format!("{} without a schema", counted(count, "file")),

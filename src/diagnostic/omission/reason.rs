@@ -43,6 +43,11 @@ pub(crate) enum OmissionReason {
         toml_array(&[.pattern])
     )]
     HiddenDirectory { pattern: String },
+    #[error(
+        "the file is hidden; to check it, add `include = {}` to `[files]` in `rf-lint.toml`",
+        toml_array(&[.pattern])
+    )]
+    UnlistedHiddenFile { pattern: String },
     /// The run has a `schema` that no file uses. `link` is its path from a file without a schema.
     ///
     /// The program that reads the file may reject `__schema`, and a hook wouldn't pass `--schema`.
@@ -171,6 +176,9 @@ impl OmissionReason {
         match self {
             Self::HiddenDirectory { .. } => {
                 Some("list hidden directories under `[files] include` in `rf-lint.toml`".into())
+            }
+            Self::UnlistedHiddenFile { .. } => {
+                Some("list hidden files under `[files] include` in `rf-lint.toml`".into())
             }
             Self::UnlinkedSchema { .. }
             | Self::UnlinkedSchemaOfJson { .. }

@@ -53,6 +53,11 @@ pub(crate) enum SkipCause {
     /// Its name or its first line shows a format that has nothing to do with HCL.
     #[error("is not an HCL file")]
     Unrelated,
+    /// It's named `*.rf`, as Robot Framework's files can be, and no such file in its directory has a Rootform block.
+    #[error(
+        "has no Rootform block, and other programs also use `*.rf`; if it is plain HCL, rename it to `*.hcl`"
+    )]
+    NotRootform,
     /// It's valid HCL, but a shell couldn't read it once it's formatted.
     #[error(
         "only has lines like `NAME=value`, which a shell might read; if it is HCL, add it to `include` in `rf-lint.toml`"

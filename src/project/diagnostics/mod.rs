@@ -18,12 +18,12 @@ mod unformatted;
 mod unmatched_patterns;
 mod unused_settings;
 
-use super::discovery::hidden::HiddenDirectory;
+use super::discovery::hidden::HiddenPath;
 use super::file::{FileDiagnostics, ProjectFile};
 use super::secrets::Redactor;
 use super::{Project, affected};
 use crate::db::parent;
-use crate::diagnostic::omission::{Omission, OmissionReason};
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason};
 use crate::diagnostic::program::TerraformTool;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::terraform::tool::program_for;
@@ -148,10 +148,22 @@ impl Project {
         if is_all_opentofu { TerraformTool::OpenTofu } else { TerraformTool::Terraform }
     }
 
-    /// Returns the hidden directories with HCL files that the search has skipped, each with the reason.
-    pub(crate) fn hidden_directories(&self) -> impl Iterator<Item = (&Path, OmissionReason)> {
-        self.files.hidden_directories.iter().map(|HiddenDirectory { path, pattern }| {
-            (path.as_path(), OmissionReason::HiddenDirectory { pattern: pattern.clone() })
+    /// Returns the hidden files and directories with HCL that the search has skipped.
+    pub(crate) fn hidden_paths(&self) -> impl Iterator<Item = (&Path, Omission)> {
+        self.files.hidden_paths.iter().map(|HiddenPath { path, pattern, is_file }| {
+            let pattern = pattern.clone();
+            let omission = if *is_file {
+                Omission::new(
+                    OmissionKind::HiddenFile,
+                    OmissionReason::UnlistedHiddenFile { pattern },
+                )
+            } else {
+                Omission::new(
+                    OmissionKind::HiddenDirectory,
+                    OmissionReason::HiddenDirectory { pattern },
+                )
+            };
+            (path.as_path(), omission)
         })
     }
 

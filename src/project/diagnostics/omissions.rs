@@ -53,8 +53,8 @@ pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
         }
     }
 
-    for (path, reason) in project.hidden_directories() {
-        omissions.push((path.to_owned(), Omission::new(OmissionKind::HiddenDirectory, reason)));
+    for (path, omission) in project.hidden_paths() {
+        omissions.push((path.to_owned(), omission));
     }
     omissions.extend(find_missing_schemas(project));
     omissions.extend(removed_units(project));

@@ -3,7 +3,7 @@
 //! read.
 
 use super::error::Problem;
-use super::hidden::HiddenDirectory;
+use super::hidden::HiddenPath;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
 use crate::db::IgnoreSettings;
@@ -68,10 +68,12 @@ pub(crate) struct Discovered {
     pub(crate) excluded: bool,
     /// The paths that were left out because they lead to one of the discovered files, as through a symlink.
     pub(crate) duplicates: Vec<FileEntry>,
-    /// The hidden directories with HCL files that were skipped, in order.
-    pub(crate) hidden: Vec<HiddenDirectory>,
+    /// The hidden HCL files, and hidden directories with HCL files, that were skipped, in order.
+    pub(crate) hidden: Vec<HiddenPath>,
     /// Whether `languages` made the search skip a file.
     pub(crate) has_disabled_language: bool,
+    /// Whether a `*.rf` file was skipped because it has no Rootform block.
+    pub(crate) has_foreign_legacy_file: bool,
 }
 
 impl Discovered {

@@ -37,8 +37,6 @@ pub(crate) enum UncheckedReason {
     OtherFormat,
     #[error("it belongs to another program: it has no Rootform block and is not in a source root")]
     ForeignJson,
-    #[error("it belongs to another program: no `*.rf` file in its directory has a Rootform block")]
-    ForeignLegacyFile,
     /// The search finds the file, but the check skips it.
     #[error("it {0}")]
     Skipped(SkipCause),

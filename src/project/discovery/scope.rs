@@ -187,7 +187,9 @@ impl RunScope {
                 && has_other_format(entry, workspace);
             !is_other_format && !is_foreign_json(entry, self, workspace)
         };
-        discovered.files.retain(is_wanted);
+        let unwanted = discovered.files.extract_if(.., |entry| !is_wanted(entry));
+        let is_legacy_file = |entry: &FileEntry| entry.file_type == FileType::LEGACY_ROOTFORM;
+        discovered.has_foreign_legacy_file = unwanted.filter(is_legacy_file).count() > 0;
         discovered.duplicates.retain(is_wanted);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));

@@ -85,9 +85,12 @@ impl<'a> FileSearch<'a> {
 
         files.sort_by(|a, b| by_path(&a.path, &b.path));
         duplicates.sort_by(|a, b| by_path(&a.path, &b.path));
-        // A hidden directory is searched if it is one of the given paths.
+        // A hidden directory or file is checked if it is one of the given paths.
         let mut hidden = walked.hidden;
-        hidden.retain(|directory| roots.iter().all(|root| root.path != directory.path));
+        hidden.retain(|hidden| {
+            roots.iter().all(|root| root.path != hidden.path)
+                && files.binary_search_by(|file| by_path(&file.path, &hidden.path)).is_err()
+        });
         hidden.sort();
         hidden.dedup();
 
@@ -96,7 +99,15 @@ impl<'a> FileSearch<'a> {
         let has_disabled_language =
             walked.has_disabled_language || left_out.iter().any(is_disabled);
 
-        Discovered { files, problems, excluded, duplicates, hidden, has_disabled_language }
+        Discovered {
+            files,
+            problems,
+            excluded,
+            duplicates,
+            hidden,
+            has_disabled_language,
+            has_foreign_legacy_file: false,
+        }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.

@@ -4,6 +4,7 @@
 use super::RunScope;
 use super::discover::{FileEntry, selected_type_with};
 use crate::db::{Files, ParsedFile, Workspace};
+use crate::diagnostic::omission::SkipCause;
 use crate::languages::rootform::analyzer::{is_foreign_legacy_file, may_be_json_source};
 use crate::project::analyzers;
 use crate::schema::find::Subject;
@@ -35,6 +36,15 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &RunScope, workspace: &Work
     !is_asked_for
         && !entry.file_type.is_json
         && !may_be_hcl(&workspace.key(path), workspace.files())
+}
+
+/// Returns the reason for skipping a file that [is unrelated](is_unrelated).
+pub(crate) fn why_unrelated(entry: &FileEntry) -> SkipCause {
+    if entry.file_type == FileType::LEGACY_ROOTFORM {
+        SkipCause::NotRootform
+    } else {
+        SkipCause::Unrelated
+    }
 }
 
 /// Checks for a file like `app.conf` that only has lines like `PORT=80`. That's valid HCL, but a shell rejects the spaces

@@ -1,6 +1,6 @@
 //! The settings that apply to the entries of one directory during a search.
 
-use super::hidden::{HiddenDirectory, find_skipped_directory};
+use super::hidden::{HiddenPath, find_hidden_path};
 use super::walk::SearchRoot;
 use crate::config::{Config, ConfigFinder};
 use crate::db::parent;
@@ -17,7 +17,7 @@ pub(super) struct VisitedDirectory {
     pub(super) glob_path: PathBuf,
     pub(super) config: Arc<Config>,
     /// The hidden directory that it is in, unless `include` names that directory.
-    pub(super) skipped_as: Option<HiddenDirectory>,
+    pub(super) skipped_as: Option<HiddenPath>,
 }
 
 impl VisitedDirectory {
@@ -29,7 +29,7 @@ impl VisitedDirectory {
 
         let config = finder.for_directory(&absolute);
         let glob_path = config.for_globs(&absolute).to_owned();
-        let skipped_as = find_skipped_directory(relative, root, finder);
+        let skipped_as = find_hidden_path(relative, root, finder);
         Self { path: directory.to_owned(), glob_path, config, skipped_as }
     }
 

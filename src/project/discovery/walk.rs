@@ -7,7 +7,7 @@
 use super::discover::{LeavesOut, Options, SearchBounds, selected_type};
 use super::error::{Problem, ProblemKind};
 use super::go_vendor::is_skipped_vendor_directory;
-use super::hidden::{HiddenDirectory, is_cache};
+use super::hidden::{HiddenPath, find_hidden_path, is_cache, is_hidden_source};
 use super::ignore_files::IgnoreFiles;
 use super::left_out::PathFilter;
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
@@ -55,8 +55,8 @@ pub(super) struct WalkResult {
     pub(super) problems: Vec<Problem>,
     /// Sources in directories outside of the root that a symlink refers to.
     pub(super) outside: Vec<OutsideFile>,
-    /// The hidden directories with sources. A directory can occur several times.
-    pub(super) hidden: Vec<HiddenDirectory>,
+    /// The hidden sources, and the hidden directories with sources. A directory can occur several times.
+    pub(super) hidden: Vec<HiddenPath>,
     /// Whether the configuration excluded anything.
     pub(super) excluded: bool,
     /// Whether there is a file in a language that the configuration doesn't select.
@@ -213,7 +213,10 @@ impl WalkThread<'_, '_> {
         let name = file_name(entry.path()).unwrap_or_default();
 
         let is_hidden = name.as_encoded_bytes().starts_with(b".");
-        if is_hidden && (!kind.is_dir() || self.is_unwanted_cache(root, entry, name)) {
+        if is_hidden && kind.is_dir() && self.is_unwanted_cache(root, entry, name) {
+            return WalkState::Skip;
+        }
+        if is_hidden && !(kind.is_dir() || (kind.is_file() && is_hidden_source(name))) {
             return WalkState::Skip;
         }
         if self.directory_of(root, entry.path()).skipped_as.is_some() {
@@ -234,13 +237,21 @@ impl WalkThread<'_, '_> {
                 self.add_problem(entry.path(), ProblemKind::Unreadable(error));
             }
         } else if let Some(file_type) = self.source_type(root, entry.path()) {
-            if kind.is_file() {
+            if is_hidden && let Some(hidden_file) = self.unless_included(root, entry.path()) {
+                self.result.hidden.push(hidden_file);
+            } else if kind.is_file() {
                 self.add_file(root, entry, file_type);
             } else {
                 self.add_problem(entry.path(), ProblemKind::NotRegular);
             }
         }
         WalkState::Continue
+    }
+
+    /// Returns the hidden file at `path` as skipped, unless `include` names it.
+    fn unless_included(&self, root: usize, path: &Path) -> Option<HiddenPath> {
+        let root = &self.shared.roots[root];
+        find_hidden_path(strip_directory(path, &root.path)?, root, self.shared.options.finder)
     }
 
     fn is_go_vendor(&self, directory: &Path) -> bool {

@@ -10,7 +10,9 @@ use crate::languages::terraform::environments::declared::{all_tables, missing_fi
 use crate::lint::Directives;
 use crate::project::discovery::discover::{Discovered, FileEntry};
 use crate::project::discovery::scope::RunScope;
-use crate::project::discovery::unrelated::{is_lookalike, is_shell_settings, is_unrelated};
+use crate::project::discovery::unrelated::{
+    is_lookalike, is_shell_settings, is_unrelated, why_unrelated,
+};
 use crate::source::file_types::UNIT_FILE;
 use std::path::{Path, PathBuf};
 
@@ -33,6 +35,7 @@ impl FileDiscovery<'_> {
             duplicates,
             hidden,
             has_disabled_language,
+            has_foreign_legacy_file,
         } = self.scope.discover(&self.scope.paths, self.workspace);
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
@@ -59,9 +62,10 @@ impl FileDiscovery<'_> {
 
         self.files.problems = problems;
         self.files.root_problems = Vec::new();
-        self.files.hidden_directories = hidden;
+        self.files.hidden_paths = hidden;
         self.files.has_excluded_paths = excluded;
         self.files.has_disabled_language = has_disabled_language;
+        self.files.has_foreign_legacy_file = has_foreign_legacy_file;
     }
 
     /// Adds a file, unless it is already part of the project.
@@ -153,8 +157,9 @@ impl FileDiscovery<'_> {
 
         // In a list of changes, unrelated files are expected, so they are left out silently.
         if !self.scope.is_list_of_changes() {
+            let cause = why_unrelated(&entry);
             self.add(entry, FilePurpose::Requested);
-            self.skip_last(SkipCause::Unrelated);
+            self.skip_last(cause);
         }
     }
 

@@ -5,7 +5,7 @@ use crate::config::FmtStyle;
 use crate::db::{RequestedFile, Workspace};
 use crate::project::discovery::discover::FileEntry;
 use crate::project::discovery::error::Problem;
-use crate::project::discovery::hidden::HiddenDirectory;
+use crate::project::discovery::hidden::HiddenPath;
 use crate::project::formatter::file_formatter::{style_of, with_flag};
 use crate::source::path::SharedPath;
 use foldhash::HashMap;
@@ -35,12 +35,14 @@ pub(crate) struct FileList {
     pub(crate) problems: Vec<Problem>,
     /// The files that were not requested, but are needed by a unit and could not be read.
     pub(crate) root_problems: Vec<Problem>,
-    /// The hidden directories with HCL files that the search has skipped.
-    pub(crate) hidden_directories: Vec<HiddenDirectory>,
+    /// The hidden HCL files, and hidden directories with HCL files, that the search has skipped.
+    pub(crate) hidden_paths: Vec<HiddenPath>,
     /// Whether `exclude` made the search skip anything.
     pub(crate) has_excluded_paths: bool,
     /// Whether `languages` did.
     pub(crate) has_disabled_language: bool,
+    /// Whether it skipped a `*.rf` file without a Rootform block.
+    pub(crate) has_foreign_legacy_file: bool,
 }
 
 impl Deref for FileList {

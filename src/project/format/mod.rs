@@ -191,7 +191,10 @@ impl Project {
         if let CheckState::Skipped(mut skip, _) = file.state
             && matches!(
                 skip.cause,
-                SkipCause::Unrelated | SkipCause::ShellSettings | SkipCause::Lookalike
+                SkipCause::Unrelated
+                    | SkipCause::NotRootform
+                    | SkipCause::ShellSettings
+                    | SkipCause::Lookalike
             )
         {
             // Unlike the linter, the formatter has no list of unchecked files that would name a lookalike.

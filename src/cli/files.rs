@@ -167,7 +167,7 @@ fn note_misused_config_flag(args: &FileArgs, output: &mut CommandOutput) {
 
 /// Checks whether to read standard input: if the path is `-`, or if only a name for it is given. Fails if there are
 /// other paths too.
-fn reads_stdin(args: &FileArgs) -> Result<bool, &'static str> {
+pub(super) fn reads_stdin(args: &FileArgs) -> Result<bool, &'static str> {
     if args.paths.iter().any(|path| path == Path::new("-")) {
         if args.paths.len() > 1 {
             return Err("`-` (standard input) cannot be combined with other paths");

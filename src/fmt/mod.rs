@@ -17,6 +17,7 @@ mod plan;
 pub(crate) mod skip;
 
 pub(crate) use canonical::order::BlockTypes;
+pub(crate) use canonical::rootform::first_unknown_block as first_unknown_rootform_block;
 pub(crate) use canonical::unneeded_wrappers::{WrapperAnalysis, WrapperRules};
 pub(crate) use markers::range_markers;
 pub(crate) use plan::{FileSchema, FormatContext, HclVersion, VariableFile};

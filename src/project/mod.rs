@@ -235,6 +235,16 @@ impl Project {
         &self.files.root_problems
     }
 
+    /// Checks whether the run also reports unformatted files, as `rf check` does.
+    pub(crate) const fn checks_format(&self) -> bool {
+        self.scope.options.checks_format
+    }
+
+    /// Checks whether an `rf-lint.toml` applies to any requested file.
+    pub(crate) fn has_configured_file(&self) -> bool {
+        self.files.requested().any(|file| file.entry.config.path.is_some())
+    }
+
     /// Returns the files that look like a configuration, but have no effect because of their names.
     pub(crate) fn misnamed_configs(&self) -> Vec<PathBuf> {
         self.workspace.finder.misnamed()

@@ -53,6 +53,10 @@ impl ConfigArgument {
 }
 
 impl ConfigFlag {
+    pub(crate) const fn is_given(&self) -> bool {
+        !self.arguments.is_empty()
+    }
+
     pub(crate) fn file(&self) -> Option<&Path> {
         self.arguments.iter().find_map(ConfigArgument::file)
     }

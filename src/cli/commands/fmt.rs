@@ -6,6 +6,7 @@ use crate::cli::args::terraform_flags::TerraformFlags;
 use crate::cli::args::{Color, FmtArgs};
 use crate::cli::files;
 use crate::cli::files::{CommandInput, PathMeaning};
+use crate::cli::hints;
 use crate::cli::output::CommandOutput;
 use crate::cli::output::diff::print_diff;
 use crate::cli::output::problems::{report_problems, suggest_exclusion, warn_of_skipped};
@@ -64,10 +65,13 @@ pub(crate) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
                     output.error(&(sentence + diff_hint));
                 }
             }
+            if on_change.gives_hints
+                && hints::are_wanted(&args.files, &project, &output)
+                && let Some(hint) = project.canonical_hint()
+            {
+                output.note(&hint.to_string());
+            }
             if on_change.action == FmtAction::Write && output.is_terminal() && !args.quiet {
-                if let Some(hint) = project.canonical_hint() {
-                    output.note(&hint.to_string());
-                }
                 output.print_sentence(&format!("reformatted {}", counted(changed.len(), "file")));
             }
             if project.problems().is_empty() { status } else { Status::Io }
@@ -126,6 +130,8 @@ fn guessed_kind(project: &Project) -> String {
 struct OnChange {
     shows_name: bool,
     shows_diff: bool,
+    /// Whether the run may say why a file doesn't change more. A check only passes or fails.
+    gives_hints: bool,
     action: FmtAction,
     /// The exit status if there is such a file.
     status: Status,
@@ -162,6 +168,8 @@ impl OnChange {
         Self {
             shows_name: !args.quiet && terraform.list.unwrap_or(has_check_flag || !args.diff),
             shows_diff: args.diff || terraform.diff == Some(true),
+            gives_hints: !args.quiet
+                && (action == FmtAction::Write || (args.diff && !has_check_flag)),
             action,
             status: if fails { Status::Diagnostics } else { Status::Success },
         }

@@ -16,6 +16,7 @@ use crate::fmt::document::TokenDocument;
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::{BodyId, Value};
 use crate::span::{merged, overlapping};
+use crate::syntax::document::Document;
 use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
@@ -27,6 +28,17 @@ pub(in crate::fmt) fn edits(doc: &TokenDocument, writes_literals: bool) -> Vec<E
 
     ValuePasses::new(doc, writes_literals).edit_body(None, STRUCTURE.file, &mut edits);
     edits
+}
+
+/// Returns the type of the first top-level block that the schema lacks. No value in such a block is rewritten.
+pub(crate) fn first_unknown_block(document: Document<'_>) -> Option<String> {
+    if document.is_json() {
+        return None;
+    }
+
+    let declared = STRUCTURE.schema.body(STRUCTURE.file);
+    let blocks = document.top_level().iter().filter(|item| item.is_block());
+    blocks.map(|block| block.name()).find(|name| declared.block(name).is_none()).map(Into::into)
 }
 
 /// The passes over the values of one file.

@@ -1,11 +1,11 @@
 //! Tells a user where the canonical form applies, and where the default leaves it out.
 
 use crate::db::ParsedFile;
-use crate::fmt::{Formatted, WrapperAnalysis};
+use crate::fmt::{Formatted, WrapperAnalysis, first_unknown_rootform_block};
 use crate::project::Project;
-use crate::project::file::ProjectFile;
+use crate::project::file::{CheckState, ProjectFile};
 use crate::project::formatter::file_formatter::FileFormatter;
-use crate::source::file_types::FileType;
+use crate::source::file_types::{FileType, Language};
 use crate::source::text::LineIndex;
 use crate::syntax::document::Document;
 use crate::text::PathText;
@@ -24,6 +24,10 @@ pub(crate) enum CanonicalHint {
         "`{path}:{line}` keeps its `\"${{…}}\"`, because a script or a program that reads HCL 1 might fill it in"
     )]
     MayBePlaceholder { path: String, line: u32 },
+    #[error(
+        "`{path}` has a `{block_type}` block, which Rootform does not define, so only its layout is fixed"
+    )]
+    UnknownRootformBlock { path: String, block_type: String },
 }
 
 impl Project {
@@ -39,7 +43,9 @@ impl Project {
 
     /// Returns the hint for the first file that lacks a part of the canonical form while `canonical` is unset.
     pub(crate) fn canonical_hint(&self) -> Option<CanonicalHint> {
-        let mut undecided = self.files_to_format().filter(|file| file.style.canonical.is_none());
+        let mut undecided = self.files_to_format().filter(|file| {
+            file.style.canonical.is_none() && !matches!(file.state, CheckState::Skipped(..))
+        });
         undecided.find_map(|file| self.canonical_hint_for(file))
     }
 
@@ -49,15 +55,28 @@ impl Project {
         let text = documents.read_regular(&file.entry.path, String::new(), max_size).ok()?.text;
         let path = file.entry.path.with_slashes();
 
+        // With `--diff`, the file itself isn't formatted yet.
         let formatter = self.formatter(file);
-        if let Some(hint) = explain_kept_wrapper(&text, &path, formatter) {
+        let formatted = formatter.format(&text);
+        let result = match &formatted {
+            Formatted::Unchanged => &text,
+            Formatted::Changed(result) => result,
+            Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
+        };
+
+        if formatter.file_type.language() == Language::Rootform {
+            let parsed = ParsedFile::new(result.as_str().into(), formatter.file_type);
+            let block_type = first_unknown_rootform_block(parsed.valid_document()?)?;
+            return Some(CanonicalHint::UnknownRootformBlock { path, block_type });
+        }
+        if let Some(hint) = explain_kept_wrapper(result, &path, formatter) {
             return Some(hint);
         }
 
         let style = &file.style.clone().with_canonical(true);
         let canonical = FileFormatter { style, ..formatter }.format(&text);
         let needs_flag = matches!(canonical, Formatted::Changed(_))
-            && canonical != formatter.format(&text)
+            && canonical != formatted
             && self.skip_cause(file, &text, &canonical).is_none();
         needs_flag.then_some(CanonicalHint::NeedsFlag { path })
     }

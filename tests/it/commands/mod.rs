@@ -5,6 +5,7 @@ mod action;
 mod adoption;
 mod check;
 mod habits;
+mod hints;
 mod hooks;
 #[cfg(unix)]
 mod open_branches;

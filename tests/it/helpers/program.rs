@@ -208,7 +208,7 @@ pub(crate) fn finish(command: &mut Command, input: &[u8]) -> Run {
 }
 
 /// Removes `checked 3 files: ` from the summary line, or the whole line if no problems were found.
-/// Also removes the lines that count what was not checked or is not formatted.
+/// Also removes the hints, and the lines that count what was not checked or is not formatted.
 fn without_summary(err: &str) -> String {
     let without = |line: &str| {
         let found = line.strip_prefix("checked ").and_then(|rest| rest.split_once(": "));
@@ -216,10 +216,23 @@ fn without_summary(err: &str) -> String {
     };
     err.split_inclusive('\n')
         .filter(|line| {
-            !line.starts_with("not checked: ") && !line.contains(" not formatted; run `rf f")
+            !line.starts_with("not checked: ")
+                && !line.contains(" not formatted; run `rf f")
+                && !is_hint(line)
         })
         .map(without)
         .collect()
+}
+
+/// Checks for one of the notes that a small run without a configuration gets.
+fn is_hint(line: &str) -> bool {
+    let phrases = [
+        "`--canonical` would also",
+        "keeps its `\"${…}\"`",
+        "only its layout is fixed",
+        "without a schema, nothing is unknown",
+    ];
+    line.starts_with("note: ") && phrases.iter().any(|phrase| line.contains(phrase))
 }
 
 /// Creates a named pipe.

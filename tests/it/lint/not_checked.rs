@@ -328,7 +328,7 @@ fn the_summary_counts_what_the_json_output_lists() {
                    not checked: 1 skipped file and 2 other items; pass `--show-all` for details\n\
                    checked 3 files: ";
     assert!(stderr(&files).contains(summary), "{}", stderr(&files));
-    assert_eq!(stderr(&[("a.hcl", "a = 1\n")]), "checked 1 file: no problems found\n");
+    assert_eq!(stderr(&[("main.tf", "locals {}\n")]), "checked 1 file: no problems found\n");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use super::report_files::ReportFiles;
 use super::statistics::Statistics;
 use super::summary::{Explanation, RunSummary, SummaryStyle};
 use super::{FixMode, LintArgs};
+use crate::cli::hints;
 use crate::cli::output::CommandOutput;
 use crate::cli::output::problems::report_skipped;
 use crate::cli::status::Status;
@@ -133,8 +134,8 @@ impl<'args> LintReport<'args> {
         }
         let mistakes = files.iter().map(|file| project.count_unaddressed_mistakes(file));
         self.summary.likely_mistakes = mistakes.sum();
-        let lacks_schemas = output.is_terminal()
-            && files.iter().all(|file| file.diagnostics.is_empty())
+        let lacks_schemas = files.iter().all(|file| file.diagnostics.is_empty())
+            && self.gives_hints(project, output)
             && project.lacks_schemas();
 
         let mut previews = files
@@ -245,6 +246,16 @@ impl<'args> LintReport<'args> {
     /// Checks whether any report consists of annotations for GitHub.
     pub(super) fn has_annotations(&self) -> bool {
         self.args.format == Format::Github || self.report_files.has_format(Format::Github)
+    }
+
+    fn gives_hints(&self, project: &Project, output: &CommandOutput) -> bool {
+        // `rf check`, `--affected`, and the other formats are for CI and hooks.
+        let is_for_people = !project.checks_format()
+            && !self.args.affected
+            && matches!(self.args.format, Format::Text | Format::Concise);
+        (is_for_people || output.is_terminal())
+            && !self.args.quiet
+            && hints::are_wanted(&self.args.files, project, output)
     }
 
     /// Checks whether advice is counted in a table, and not shown.

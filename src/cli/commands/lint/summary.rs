@@ -55,7 +55,7 @@ pub(super) struct RunSummary {
 pub(super) enum Explanation {
     /// The preview of an unformatted file was printed without the text of a string.
     HiddenStrings,
-    /// A terminal shows no diagnostics for plain HCL without a schema.
+    /// There are no diagnostics for plain HCL without a schema.
     NoSchema,
 }
 
@@ -66,7 +66,7 @@ impl Explanation {
                 "previews show strings as `…`, which formatting leaves unchanged; pass `--diff` to see them"
             }
             Self::NoSchema => {
-                "without a schema, no block or attribute is unknown or deprecated; `rf schema infer` drafts one"
+                "without a schema, nothing is unknown or deprecated, and `near-limit` has no limits to apply; link one with `# rf-lint: schema(FILE)`, or draft one with `rf schema infer`"
             }
         }
     }

@@ -262,6 +262,7 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
         UncheckedReason::DisabledLanguage => "files whose language is not in `languages`",
         UncheckedReason::Ignored => "files that `.gitignore` or another ignore file matches",
         UncheckedReason::Skipped(SkipCause::NotRootform) => "`*.rf` files without a Rootform block",
+        UncheckedReason::Worktree => "linked Git worktrees",
         _ => "excluded paths",
     };
     let exception = match reasons.iter().map(describe).collect::<Vec<_>>().as_slice() {
@@ -272,6 +273,8 @@ fn warn_if_empty(project: &Project, args: &FileArgs, output: &mut CommandOutput)
     output.warning(&format!("no HCL files found{location}{exception}"));
     if reasons.contains(&UncheckedReason::Ignored) {
         output.help("pass `--no-ignore` to include the ignored files");
+    } else if reasons.contains(&UncheckedReason::Worktree) {
+        output.help("pass the path of a worktree to include its files");
     }
     if reasons.contains(&UncheckedReason::Skipped(SkipCause::NotRootform)) {
         output.help("other programs also use `*.rf`; rename plain HCL files to `*.hcl`");

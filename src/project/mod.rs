@@ -282,6 +282,7 @@ impl Project {
             self.files
                 .has_foreign_legacy_file
                 .then_some(UncheckedReason::Skipped(SkipCause::NotRootform)),
+            self.files.has_worktree.then_some(UncheckedReason::Worktree),
             has_ignored_files.then_some(UncheckedReason::Ignored),
         ];
         reasons.into_iter().flatten()

@@ -15,6 +15,7 @@ use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::FileLintSettings;
 use crate::lints::CATALOG;
 use crate::source::file_types::{Family, FileType, Language};
+use crate::source::is_linked_worktree;
 use std::path::{Path, PathBuf};
 
 /// The effective settings of a file.
@@ -136,6 +137,8 @@ impl Project {
             FileEntry { named: false, ..FileEntry::by_name(path.to_owned(), &self.workspace) };
         let reason = if let Some(reason) = PathFilter::here(finder).why_left_out(&absolute) {
             reason
+        } else if absolute.ancestors().take_while(|path| *path != start).any(is_linked_worktree) {
+            UncheckedReason::Worktree
         } else if absolute.strip_prefix(&start).is_ok_and(is_hidden) {
             UncheckedReason::Hidden
         } else if is_shell_settings(&entry, &self.workspace) {

@@ -1,11 +1,23 @@
 //! The boundary of a repository, for files that a configuration or a link can name.
 
+use super::Source;
 use std::fs;
 use std::path::Path;
 
 /// Checks whether a `directory` on the disk is the root of a repository. In a worktree or a submodule, `.git` is a file.
 pub(crate) fn is_repository_root(directory: &Path) -> bool {
     directory.join(".git").exists()
+}
+
+/// Checks whether `git worktree add` has created a `directory` on the disk. Unlike a submodule's, its `.git` file leads to
+/// a directory with a `commondir`.
+pub(crate) fn is_linked_worktree(directory: &Path) -> bool {
+    const MAX_LINK_SIZE: u64 = 1 << 16;
+
+    Source::read_up_to(directory.join(".git"), MAX_LINK_SIZE).is_ok_and(|link| {
+        let git_directory = link.text.strip_prefix("gitdir:").map(str::trim);
+        git_directory.is_some_and(|path| directory.join(path).join("commondir").is_file())
+    })
 }
 
 /// Returns the nearest directory with a `.git` above the absolute `path`. If there is none, returns the `current`

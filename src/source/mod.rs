@@ -19,7 +19,7 @@ pub(crate) mod temp_file;
 pub(crate) mod text;
 pub(crate) mod tool_directories;
 
-pub(crate) use boundary::{is_outside, is_repository_root, repository_of};
+pub(crate) use boundary::{is_linked_worktree, is_outside, is_repository_root, repository_of};
 pub(crate) use documents::Documents;
 pub(crate) use path::{absolute, is_url};
 pub(crate) use read::{DEFAULT_MAX_SIZE, MAX_FILE_SIZE, Source, check_size};

@@ -12,7 +12,7 @@ use crate::source::file_types::{FileType, Language, is_backend_file, needs_conte
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Files that are skipped in directories, in addition to hidden files.
+/// Files that are skipped in directories, in addition to hidden files. All but `Nothing` also skip linked worktrees.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum LeavesOut {
     /// The files that `.gitignore`, `.ignore` and git's global excludes match, and the files that the
@@ -74,6 +74,8 @@ pub(crate) struct Discovered {
     pub(crate) has_disabled_language: bool,
     /// Whether a `*.rf` file was skipped because it has no Rootform block.
     pub(crate) has_foreign_legacy_file: bool,
+    /// Whether the search has skipped a linked worktree.
+    pub(crate) has_worktree: bool,
 }
 
 impl Discovered {
@@ -90,7 +92,7 @@ impl Discovered {
 /// it. `-` is treated as the name of a file; commands that read standard input have to remove it
 /// first. In directories, the files of all languages ([`FileType::recognize`]) and those that the
 /// configuration includes are found. Skipped are hidden files, those that ignore files match
-/// (git's only in a git repository), and those that the configuration excludes.
+/// (git's only in a git repository), those that the configuration excludes, and linked worktrees.
 ///
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.

@@ -29,6 +29,8 @@ pub(crate) enum UncheckedReason {
     Template,
     #[error("`.gitignore` or another ignore file matches it; `--no-ignore` includes it")]
     Ignored,
+    #[error("it is in a linked Git worktree; pass that directory to check it")]
+    Worktree,
     #[error("`languages` does not list its language")]
     DisabledLanguage,
     #[error("no language has files with this name; `include` can add it")]
@@ -63,7 +65,7 @@ impl<'a> PathFilter<'a> {
     /// Returns why the file or directory at the absolute `path` is left out. Writing through a symlink would change its
     /// target, so the target counts too.
     ///
-    /// Hidden and ignored files aren't left out: only a walk skips them.
+    /// Hidden files, ignored files, and linked worktrees aren't left out: only a walk skips them.
     pub(crate) fn why_left_out(self, path: &Path) -> Option<UncheckedReason> {
         self.why_left_out_as(path).or_else(|| self.why_target_is_left_out(&symlink_target(path)?))
     }

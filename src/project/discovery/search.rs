@@ -107,6 +107,7 @@ impl<'a> FileSearch<'a> {
             hidden,
             has_disabled_language,
             has_foreign_legacy_file: false,
+            has_worktree: walked.has_worktree,
         }
     }
 

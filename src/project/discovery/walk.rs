@@ -15,6 +15,7 @@ use super::visited_directory::VisitedDirectory;
 use crate::config::Config;
 use crate::db::IgnoreSettings;
 use crate::source::file_types::FileType;
+use crate::source::is_linked_worktree;
 use crate::source::path::{file_name, is_hidden, strip_directory};
 use crate::sync;
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
@@ -61,6 +62,8 @@ pub(super) struct WalkResult {
     pub(super) excluded: bool,
     /// Whether there is a file in a language that the configuration doesn't select.
     pub(super) has_disabled_language: bool,
+    /// Whether a linked worktree was skipped.
+    pub(super) has_worktree: bool,
 }
 
 impl WalkResult {
@@ -71,6 +74,7 @@ impl WalkResult {
         self.hidden.extend(other.hidden);
         self.excluded |= other.excluded;
         self.has_disabled_language |= other.has_disabled_language;
+        self.has_worktree |= other.has_worktree;
     }
 }
 
@@ -217,6 +221,11 @@ impl WalkThread<'_, '_> {
             return WalkState::Skip;
         }
         if is_hidden && !(kind.is_dir() || (kind.is_file() && is_hidden_source(name))) {
+            return WalkState::Skip;
+        }
+        // Its files are those of another branch, so they aren't missed in a hidden directory either.
+        if uses_exclude && kind.is_dir() && is_linked_worktree(entry.path()) {
+            self.result.has_worktree = true;
             return WalkState::Skip;
         }
         if self.directory_of(root, entry.path()).skipped_as.is_some() {

@@ -36,6 +36,7 @@ impl FileDiscovery<'_> {
             hidden,
             has_disabled_language,
             has_foreign_legacy_file,
+            has_worktree,
         } = self.scope.discover(&self.scope.paths, self.workspace);
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
@@ -66,6 +67,7 @@ impl FileDiscovery<'_> {
         self.files.has_excluded_paths = excluded;
         self.files.has_disabled_language = has_disabled_language;
         self.files.has_foreign_legacy_file = has_foreign_legacy_file;
+        self.files.has_worktree = has_worktree;
     }
 
     /// Adds a file, unless it is already part of the project.

@@ -43,6 +43,8 @@ pub(crate) struct FileList {
     pub(crate) has_disabled_language: bool,
     /// Whether it skipped a `*.rf` file without a Rootform block.
     pub(crate) has_foreign_legacy_file: bool,
+    /// Whether the search has skipped a linked worktree.
+    pub(crate) has_worktree: bool,
 }
 
 impl Deref for FileList {

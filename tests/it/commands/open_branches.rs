@@ -89,6 +89,28 @@ fn a_rebase_keeps_the_change_of_the_squashed_branch() {
     }
 }
 
+/// Plain HCL gets the canonical form by default, so the commit that formats it changes no configuration.
+#[test]
+#[ignore = "needs git"]
+fn the_update_works_without_a_configuration() {
+    let [update, _] = recipes();
+    for change in CHANGES.map(|change| change.replace("main.tf", "app.hcl")) {
+        let original = ORIGINAL.replace("resource \"aws_instance\"", "service");
+        let dir = TestDir::new(&[("app.hcl", &original)]);
+        init_git(&dir);
+        run(&dir, "git add --all && git commit && git branch feature");
+        run(&dir, "rf fmt && git commit --all && git tag F");
+        run(&dir, &format!("git switch feature && {change} && git commit --all"));
+
+        run(&dir, &update);
+        run(&dir, "git switch main && git merge feature");
+
+        let expected = TestDir::new(&[("app.hcl", &original)]);
+        run(&expected, &format!("{change} && rf fmt"));
+        assert_eq!(dir.read("app.hcl"), expected.read("app.hcl"), "{change}");
+    }
+}
+
 /// On its own, the squash would undo everything that `main` has gained since the branch started.
 #[test]
 #[ignore = "needs git"]
@@ -110,7 +132,7 @@ fn the_remaining_commands_finish_the_update_after_a_conflict() {
     assert!(!try_run(&dir, &update).status.success());
 
     dir.write("rf-lint.toml", "[fmt]\ncanonical = true\n\n[lints]\nmistakes = \"deny\"\n");
-    run(&dir, update.split_once("git apply -3 &&").unwrap().1);
+    run(&dir, update.split_once("--allow-empty &&").unwrap().1);
     run(&dir, "git switch main && git merge feature");
     assert_main_has(CHANGES[1], &dir);
 }

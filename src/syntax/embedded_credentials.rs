@@ -1,4 +1,4 @@
-//! Finds the passwords and tokens inside strings, heredocs, and comments: in URLs, and after `NAME=`.
+//! Finds the passwords and tokens inside strings, heredocs, and comments: in URLs, and after `NAME=` or `name:`.
 //!
 //! ```hcl
 //! database = "postgres://app:hunter2@${var.host}/main"
@@ -9,6 +9,8 @@
 //! #                         ^^^^^^^
 //! command = "docker run -e DB_PASSWORD='hunter2' app"
 //! #                                     ^^^^^^^
+//! values = "password: hunter2"
+//! #                   ^^^^^^^
 //! ```
 
 use super::lexer::lex;
@@ -28,9 +30,12 @@ const MIN_TOKEN_LENGTH: usize = 20;
 /// The schemes of Azure's storage, which has a container's name where other URLs have the user.
 const SCHEMES_WITHOUT_USER: [&[u8]; 4] = [b"abfs", b"abfss", b"wasb", b"wasbs"];
 
-/// The parts that something fills in later: `${var.a}`, `{{ .a }}`, `$A`, `$(A)`, `<a>`, the verbs of `format`, and the gaps in a
+/// The parts that something fills in later: `${var.a}`, `${{ secrets.A }}`, `{{ .a }}`, `$A`, `$(A)`, `<a>`, the verbs of `format`, and the gaps in a
 /// partly known string.
-const PLACEHOLDER: &str = r"\$?\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$[A-Z_]+\b|\$\(\w+\)|<[\w-]+>|%(?:\[\d+\])?[sv]|[\x00-\x08]";
+const PLACEHOLDER: &str = r"\${0,2}\{\{[^}\n]*\}\}|\$?\$\{[^}\n]*\}|\$[A-Z_]+\b|\$\(\w+\)|<[\w-]+>|%(?:\[\d+\])?[sv]|[\x00-\x08]";
+
+/// The values that are settings, even under a secret's name.
+const KEYWORDS: [&str; 3] = ["false", "null", "true"];
 
 /// What surrounds an assignment, which decides where its value ends.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,7 +51,7 @@ enum Surroundings {
 /// Returns the literal parts of the credentials in the value of a string.
 pub(crate) fn credentials_in(value: &str) -> Vec<Span> {
     // Fast path: this runs for every string that is evaluated.
-    if memchr::memchr2(b'@', b'=', value.as_bytes()).is_none() {
+    if memchr::memchr3(b'@', b'=', b':', value.as_bytes()).is_none() {
         return Vec::new();
     }
 
@@ -81,7 +86,7 @@ pub(crate) fn credentials_in_file(text: &str, other_secrets: &[Span]) -> Vec<Spa
     spans.extend(assigned_credentials(text, assignments.iter().copied(), &surroundings));
 
     let ends = spans.iter().chain(other_secrets).map(|secret| secret.end);
-    let offsets = ends.chain(assignments.iter().map(|&equals| equals as u32)).collect();
+    let offsets = ends.chain(assignments.iter().map(|&separator| separator as u32)).collect();
     spans.extend(quotations_beside(text, offsets, &|| &tokens));
     spans
 }
@@ -124,16 +129,28 @@ fn quotations_beside<'t>(
     spans
 }
 
-/// Returns the offset of each `=` that follows a secret's name.
+/// Returns the offset of each `=` or `:` that follows a secret's name.
 fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
-    memchr::memchr_iter(b'=', text.as_bytes()).filter(|&equals| {
-        let before = text[..equals].trim_ascii_end().trim_suffix('"');
-
-        // `token==other` is a comparison, and `token => value` is part of a loop.
-        has_ending_of_secret(before)
-            && is_named_like_secret(name_at_end(before))
-            && !text[equals + 1..].starts_with(['=', '>'])
+    memchr::memchr2_iter(b'=', b':', text.as_bytes()).filter(|&separator| {
+        let (before, rest) = text.split_at(separator);
+        let before = match rest.as_bytes() {
+            // `token==other` is a comparison, and `token => value` is part of a loop.
+            [b'=', b'=' | b'>', ..] => return false,
+            [b'=', ..] => before.trim_ascii_end().trim_suffix('"'),
+            // JSON has `"password":`, and YAML has `password: `. An ARN's `secret:db` is neither.
+            _ if let Some(name) = before_closing_quote(before) => name,
+            [_, b' ' | b'\t', ..] => before,
+            _ => return false,
+        };
+        has_ending_of_secret(before) && is_named_like_secret(name_at_end(before))
     })
+}
+
+/// Returns a `text` without the quote that it ends with, which may be escaped.
+fn before_closing_quote(text: &str) -> Option<&str> {
+    let text = text.trim_ascii_end();
+    let is_quote = matches!(text.as_bytes().last(), Some(b'"' | b'\''));
+    is_quote.then(|| text[..text.len() - 1].trim_end_matches('\\'))
 }
 
 fn name_at_end(text: &str) -> &str {
@@ -141,7 +158,7 @@ fn name_at_end(text: &str) -> &str {
     &text[text.len() - text.bytes().rev().take_while(is_in_name).count()..]
 }
 
-/// Returns the literal parts of the values after the `=` of [`secret_assignments`].
+/// Returns the literal parts of the values after the separators of [`secret_assignments`].
 fn assigned_credentials(
     text: &str,
     assignments: impl Iterator<Item = usize>,
@@ -149,28 +166,38 @@ fn assigned_credentials(
 ) -> Vec<Span> {
     let mut spans = Vec::new();
     let mut searched_end = 0;
-    for equals in assignments {
-        if equals < searched_end {
+    for separator in assignments {
+        if separator < searched_end {
             continue;
         }
 
-        let (before, rest) = (&text[..equals], &text[equals + 1..]);
-        let is_quoted = rest.starts_with('\'') || rest.starts_with("\\\"");
-        let value = if starts_field(before) && !is_quoted {
+        let (before, rest) = (&text[..separator], &text[separator + 1..]);
+        let is_colon = text.as_bytes()[separator] == b':';
+        let lines = if is_colon { block_scalar(before, rest) } else { Vec::new() };
+        if !lines.is_empty() && surroundings(separator) == Surroundings::Text {
+            searched_end = separator + 1 + lines[lines.len() - 1].end as usize;
+            let parts = lines.into_iter().flat_map(|line| literal_parts(rest, line));
+            spans.extend(parts.map(|part| part.shifted(separator as u32 + 1)));
+            continue;
+        }
+
+        let value = if is_colon {
+            value_after_colon(rest, || surroundings(separator))
+        } else if starts_field(before) && !rest.starts_with('\'') && !rest.starts_with("\\\"") {
             field_value(rest)
         } else {
-            word_value(rest, before.ends_with([' ', '\t']), || surroundings(equals))
+            word_value(rest, before.ends_with([' ', '\t']), || surroundings(separator))
         };
         let Some(value) = value else { continue };
-        searched_end = equals + 1 + value.end();
+        searched_end = separator + 1 + value.end as usize;
 
         // In `TOKEN=${var.token} ./deploy.sh`, a command follows the value.
-        let parts = literal_parts(value)
+        let parts = literal_parts(rest, value)
             .into_iter()
             .take_while(|part| !rest[part.range()].starts_with(' '));
-        let mut parts: Vec<Span> = parts.chain(strings_in_interpolations(value)).collect();
+        let mut parts: Vec<Span> = parts.chain(strings_in_interpolations(rest, value)).collect();
         parts.sort_unstable();
-        spans.extend(parts.into_iter().map(|part| part.shifted(equals as u32 + 1)));
+        spans.extend(parts.into_iter().map(|part| part.shifted(separator as u32 + 1)));
     }
     spans
 }
@@ -184,7 +211,7 @@ fn starts_field(text: &str) -> bool {
 }
 
 /// Returns the value at the start of `rest` in an environment variable, a query string, or a connection string.
-fn field_value(rest: &str) -> Option<Match<'_>> {
+fn field_value(rest: &str) -> Option<Span> {
     // A value can contain `;` and `&`, so only the next assignment ends it.
     static VALUE: LazyLock<Regex> = LazyLock::new(|| {
         let value = format!(r#"(?:{PLACEHOLDER}|\\.|[^"\n])*?"#);
@@ -195,7 +222,7 @@ fn field_value(rest: &str) -> Option<Match<'_>> {
     // The time of a search grows with its whole input.
     let line = rest.split_inclusive('\n').next().unwrap_or_default();
     let is_filled_in = line.starts_with("$(") || line.starts_with('`');
-    VALUE.captures(line.as_bytes())?.name("value").filter(|_| !is_filled_in)
+    VALUE.captures(line.as_bytes())?.name("value").filter(|_| !is_filled_in).map(span_of)
 }
 
 /// Returns the value at the start of `rest` in a command, in a file of settings, or in commented-out code. It's a single
@@ -204,31 +231,11 @@ fn word_value(
     rest: &str,
     is_spaced: bool,
     surroundings: impl FnOnce() -> Surroundings,
-) -> Option<Match<'_>> {
-    static VALUE: LazyLock<Regex> = LazyLock::new(|| {
-        // `\"a b\"`, `"a b"`, `'a b'`, and `ab`.
-        let escaped = format!(r#"\\"((?:{PLACEHOLDER}|\\[^"]|[^"\\\n])*)"#);
-        let double = format!(r#""((?:{PLACEHOLDER}|\\.|[^"\n])*)"#);
-        let single = format!(r#"'((?:{PLACEHOLDER}|[^'"\n])*)"#);
-        let word = format!(r#"((?:{PLACEHOLDER}|\\[^nrt"]|[^\s"\\])+)"#);
-        let pattern = format!(r"(?-u)^[ \t]*(?:{escaped}|{double}|{single}|{word})");
-        Regex::new(&pattern).expect("a valid pattern")
-    });
-    const REFERENCES: [&str; 7] = ["$(", "`", "data.", "each.", "local.", "module.", "var."];
-    const KEYWORDS: [&str; 3] = ["false", "null", "true"];
-
+) -> Option<Span> {
     // In `PASSWORD= ./run`, the value is empty.
     let start = rest.trim_start_matches([' ', '\t']);
-    let is_quoted = start.starts_with(['"', '\'']) || start.starts_with("\\\"");
-    if !is_spaced && !is_quoted && start.len() < rest.len() {
-        return None;
-    }
-
-    // Fast path: most such assignments are code, with a reference or a call.
-    let word = start.trim_start_matches(['\\', '"', '\'']);
-    let is_variable = !start.starts_with('\'')
-        && word.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_alphanumeric));
-    if is_variable || REFERENCES.iter().any(|reference| word.starts_with(reference)) {
+    let is_quoted = starts_with_quote(start);
+    if (!is_spaced && !is_quoted && start.len() < rest.len()) || starts_with_reference(start) {
         return None;
     }
 
@@ -247,23 +254,122 @@ fn word_value(
     if !is_value {
         return None;
     }
+    first_word(rest).filter(|value| !KEYWORDS.contains(&&rest[value.range()]))
+}
+
+/// Returns the value at the start of `rest` in YAML or JSON. Without quotes, it's a single word that ends its entry.
+fn value_after_colon(rest: &str, surroundings: impl FnOnce() -> Surroundings) -> Option<Span> {
+    let start = rest.trim_start_matches([' ', '\t']);
+    let is_collection = start.starts_with(['[', '{']) && !start.starts_with("{{");
+    if is_collection || starts_with_reference(start) {
+        return None;
+    }
+    match surroundings() {
+        Surroundings::Code => return None,
+        Surroundings::QuotedString if start.starts_with('"') => return None,
+        _ => {}
+    }
+
+    let value = first_word(rest)?;
+    let (word, after) = rest[value.start as usize..].split_at(value.len());
+    if starts_with_quote(start) {
+        // In `read -p "Password: " input`, the quote ends a string.
+        return (!word.starts_with([' ', ';'])).then_some(value);
+    }
+
+    // `token: see the wiki` is prose, unlike `{ token: abc, user: app }` and `curl -H 'token: abc' localhost`.
+    let next_word = after.trim_start_matches([' ', '\t']).split([' ', '\r', '\n']).next()?;
+    let is_whole_value = next_word.is_empty()
+        || next_word.starts_with(['"', '\\', '#', '}', ']', '*'])
+        || word.ends_with('\'')
+        || (word.ends_with(',') && next_word.ends_with(':'));
+
+    let value = without_separators(rest, value);
+    let has_text = |part: &Span| rest[part.range()].contains(char::is_alphanumeric);
+    let is_literal = literal_parts(rest, value).iter().any(has_text)
+        && !KEYWORDS.iter().any(|keyword| keyword.eq_ignore_ascii_case(&rest[value.range()]));
+    (is_whole_value && is_literal).then_some(value)
+}
+
+/// Returns an unquoted `value` without the punctuation that ends its entry, like the comma in `"token": null,`.
+fn without_separators(text: &str, value: Span) -> Span {
+    let last_part = literal_parts(text, value).pop().filter(|part| part.end == value.end);
+    let Some(part) = last_part else { return value };
+
+    let kept = text[part.range()].trim_end_matches([',', '}', ']', '\'']);
+    Span { end: part.start + kept.len() as u32, ..value }
+}
+
+/// Returns the lines of a YAML value that starts with `|` or `>`, without their indentation. The colon is between
+/// `before` and `rest`.
+fn block_scalar(before: &str, rest: &str) -> Vec<Span> {
+    if !rest.trim_start_matches([' ', '\t']).starts_with(['|', '>']) {
+        return Vec::new();
+    }
+
+    let mut lines = rest.split_inclusive('\n');
+    let header = lines.next().unwrap_or_default();
+    if !matches!(header.trim().trim_end_matches(['+', '-']), "|" | ">") {
+        return Vec::new();
+    }
+
+    let indentation = |line: &str, fill: &[char]| line.len() - line.trim_start_matches(fill).len();
+    let key_column = indentation(before.rsplit('\n').next().unwrap_or_default(), &[' ', '\t', '-']);
+
+    let mut spans = Vec::new();
+    let mut offset = header.len();
+    for line in lines {
+        let (column, content) = (indentation(line, &[' ', '\t']), line.trim_ascii());
+        if !content.is_empty() {
+            if column <= key_column {
+                break;
+            }
+            spans.push(Span::new(offset + column, offset + line.trim_ascii_end().len()));
+        }
+        offset += line.len();
+    }
+    spans
+}
+
+fn starts_with_quote(value: &str) -> bool {
+    value.starts_with('\'') || value.trim_start_matches('\\').starts_with('"')
+}
+
+/// Checks for a value that is code, like `var.token`, `$TOKEN`, or `"$(cat token)"`. Most values are.
+fn starts_with_reference(value: &str) -> bool {
+    const REFERENCES: [&str; 7] = ["$(", "`", "data.", "each.", "local.", "module.", "var."];
+
+    let word = value.trim_start_matches(['\\', '"', '\'']);
+    let is_variable = !value.starts_with('\'')
+        && word.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_alphanumeric));
+    is_variable || REFERENCES.iter().any(|reference| word.starts_with(reference))
+}
+
+/// Returns the word, or the content of the quotes, that `rest` starts with.
+fn first_word(rest: &str) -> Option<Span> {
+    static VALUE: LazyLock<Regex> = LazyLock::new(|| {
+        // `\"a b\"`, `"a b"`, `'a b'`, and `ab`.
+        let escaped = format!(r#"\\+"((?:{PLACEHOLDER}|\\[^"]|[^"\\\n])*)"#);
+        let double = format!(r#""((?:{PLACEHOLDER}|\\.|[^"\n])*)"#);
+        let single = format!(r#"'((?:{PLACEHOLDER}|[^'"\n])*)"#);
+        let word = format!(r#"((?:{PLACEHOLDER}|\\[^nrt"]|[^\s"\\])+)"#);
+        let pattern = format!(r"(?-u)^[ \t]*(?:{escaped}|{double}|{single}|{word})");
+        Regex::new(&pattern).expect("a valid pattern")
+    });
 
     // Only the group of one form takes part in a match.
-    let line = rest.lines().next()?;
-    let groups = VALUE.captures(line.as_bytes())?;
-    let value = groups.iter().skip(1).flatten().next()?;
-    KEYWORDS.iter().all(|keyword| value.as_bytes() != keyword.as_bytes()).then_some(value)
+    let groups = VALUE.captures(rest.lines().next()?.as_bytes())?;
+    groups.iter().skip(1).flatten().next().map(span_of)
 }
 
 /// Returns the texts of the strings inside the interpolations of a value, like the default in `${try(var.a, "hunter2")}`.
-fn strings_in_interpolations(value: Match<'_>) -> impl Iterator<Item = Span> {
+fn strings_in_interpolations(text: &str, value: Span) -> impl Iterator<Item = Span> {
     static STRING: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r#"(?-u)\\.|"((?:\\.|[^"\\])*)""#).expect("a valid pattern"));
 
-    let texts = STRING.captures_iter(value.as_bytes()).filter_map(|found| found.get(1));
-    texts
-        .filter(|text| !text.is_empty())
-        .map(move |text| Span::new(text.start(), text.end()).shifted(value.start() as u32))
+    let texts =
+        STRING.captures_iter(&text.as_bytes()[value.range()]).filter_map(|found| found.get(1));
+    texts.filter(|text| !text.is_empty()).map(move |text| span_of(text).shifted(value.start))
 }
 
 /// Returns the literal parts of the credentials in all URLs of a `text`.
@@ -288,25 +394,30 @@ fn credentials_in_urls(text: &str) -> Vec<Span> {
             continue;
         }
 
-        let user = url.name("user").map_or_default(literal_parts);
-        spans.extend(user.into_iter().filter(|part| part.len() >= MIN_TOKEN_LENGTH));
-        spans.extend(url.name("password").map_or_default(literal_parts));
+        let parts = |name| url.name(name).map_or_default(|it| literal_parts(text, span_of(it)));
+        spans.extend(parts("user").into_iter().filter(|part| part.len() >= MIN_TOKEN_LENGTH));
+        spans.extend(parts("password"));
     }
     spans
 }
 
-/// Returns the parts of a credential that aren't placeholders.
-fn literal_parts(field: Match<'_>) -> Vec<Span> {
+fn span_of(found: Match<'_>) -> Span {
+    Span::from(found.range())
+}
+
+/// Returns the parts of the credential at `field` that aren't placeholders.
+fn literal_parts(text: &str, field: Span) -> Vec<Span> {
     static PLACEHOLDERS: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(&format!("(?-u){PLACEHOLDER}")).expect("a valid pattern"));
 
     let mut parts = Vec::new();
-    let mut start = field.start();
-    for placeholder in PLACEHOLDERS.find_iter(field.as_bytes()) {
-        parts.push(Span::new(start, field.start() + placeholder.start()));
-        start = field.start() + placeholder.end();
+    let mut start = field.start;
+    for placeholder in PLACEHOLDERS.find_iter(&text.as_bytes()[field.range()]) {
+        let placeholder = span_of(placeholder).shifted(field.start);
+        parts.push(Span { start, end: placeholder.start });
+        start = placeholder.end;
     }
-    parts.push(Span::new(start, field.end()));
+    parts.push(Span { start, end: field.end });
 
     parts.retain(|part| !part.is_empty());
     parts
@@ -367,6 +478,43 @@ mod tests {
             let spans = credentials_in_file(text, &[]);
             let found: Vec<_> = spans.iter().map(|span| &text[span.range()]).collect();
             assert_eq!(found, expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn values_after_a_colon_are_credentials() {
+        for (text, expected) in [
+            ("db:\n  password: hünter2\r\n  user: app", &["hünter2"][..]),
+            ("- token: a.b-c # rotated\n- apiKey: 'one two'", &["a.b-c", "one two"]),
+            ("{user: app, password: one, token: two}", &["one", "two"]),
+            (r#"{"password":"one two","token" : 123,"user":"app"}"#, &["one two", "123"]),
+            (r#"{\"password\": \"one\", \"user\": \"app\"}"#, &["one"]),
+            ("{'password':'one'}", &["one"]),
+            (r"password: one\nuser: app", &["one"]),
+            ("curl -H 'X-Api-Key: one' localhost", &["one"]),
+            ("password: ab${var.salt}", &["ab"]),
+            ("- private_key: |-\n    one\n\n    two\n  user: app", &["one", "two"]),
+        ] {
+            assert_eq!(credentials(text), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn other_colons_are_not() {
+        for text in [
+            "arn:aws:secretsmanager:eu-west-1:1:secret:db",
+            "The token: ask the platform team",
+            "Invalid token: ${var.token}.",
+            "token: ${{ secrets.TOKEN }}",
+            "token: \"$${{ secrets.TOKEN }}\"",
+            "token: {{ .Values.token }}",
+            "secret:\n  name: db",
+            "automountServiceAccountToken: False",
+            r#"{"token": null,"secret": {"name": "db"},"password": ${jsonencode(var.a)}}"#,
+            "read -p \"Password: \" input",
+            "echo \"Token: $TOKEN\"",
+        ] {
+            assert_eq!(credentials(text), [""; 0], "{text}");
         }
     }
 

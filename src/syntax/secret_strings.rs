@@ -21,11 +21,13 @@ use crate::text::is_ascii_name_part;
 use foldhash::HashSet;
 use std::cell::OnceCell;
 
-/// The functions that may return an argument or its elements as they are, with the position of the first such argument.
-const PASSING_FUNCTIONS: [(&str, usize); 10] = [
+/// The functions whose result may contain an argument or its elements as they are, with the position of the first such argument.
+const PASSING_FUNCTIONS: [(&str, usize); 12] = [
     ("coalesce", 0),
     ("concat", 0),
+    ("format", 1),
     ("get_env", 1),
+    ("join", 1),
     ("lookup", 2),
     ("merge", 0),
     ("optional", 1),

@@ -11,16 +11,13 @@ use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{
-    ConditionText, as_negation, is_boolean, logical_operands, negation, reduction,
+    ConditionText, NullRefinements, as_negation, is_boolean, negation, reduction,
 };
 use crate::source::file_types::{FileType, Language};
 use crate::syntax::document::{Document, Expressions, ValueTree};
-use crate::syntax::parse::{builtin_call, unwrapped, without_parentheses};
-use crate::syntax::visit::{Visit, visit_expr, visit_for_cond, visit_if_template_expr};
-use foldhash::HashSet;
-use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ForCond};
-use hcl_edit::template::IfTemplateExpr;
-use std::ptr;
+use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {
     name: "bool-comparison",
@@ -69,12 +66,11 @@ struct BoolComparison<'e> {
     operand: &'e Expression,
     literal: bool,
     is_negated: bool,
-    /// Whether its result is a condition or a logical operand, and so isn't stored.
-    is_tested: bool,
+    refinements: &'e NullRefinements<'e>,
 }
 
 impl<'e> BoolComparison<'e> {
-    fn of(expression: &'e Expression, is_tested: bool) -> Option<Self> {
+    fn of(expression: &'e Expression, refinements: &'e NullRefinements<'e>) -> Option<Self> {
         let operation = expression.as_binary_op()?;
         let is_equality = match *operation.operator {
             BinaryOperator::Eq => true,
@@ -88,21 +84,20 @@ impl<'e> BoolComparison<'e> {
             [Some(literal), None] => (right, literal),
             _ => return None,
         };
-        Some(Self { operation, operand, literal, is_negated: literal != is_equality, is_tested })
+        Some(Self { operation, operand, literal, is_negated: literal != is_equality, refinements })
     }
 
     /// Returns the case in which the fix would change a result that is stored.
-    fn hazard(&self) -> Option<FixHazard> {
+    fn hazard(&self, tree: &ValueTree<'_>) -> Option<FixHazard> {
         // `!x == false` becomes `x`, which nothing converts any longer.
         let (result, hazard) = if self.is_negated {
             (&as_negation(self.operand)?.expr, FixHazard::NeedsNegation)
         } else {
             (self.operand, FixHazard::UnknownNullTest)
         };
-
-        // Terraform knows that an unknown test isn't `null`, but doesn't know it of a variable or of `can`.
-        let is_refined = is_boolean(result) && builtin_call(unwrapped(result), "can").is_none();
-        (!self.is_tested && !is_refined).then_some(hazard)
+        self.refinements
+            .is_lost(tree.span_of(self.operation), tree.span_of(result))
+            .then_some(hazard)
     }
 
     fn diagnostic(&self, tree: &ValueTree<'_>, document: Document<'_>) -> Diagnostic {
@@ -117,7 +112,7 @@ impl<'e> BoolComparison<'e> {
         };
 
         let message = format!("this comparison with `{}` only {effect} a Boolean", self.literal);
-        let (title, safety) = FixHazard::qualify_if(self.hazard(), title);
+        let (title, safety) = FixHazard::qualify_if(self.hazard(tree), title);
         let diagnostic = Diagnostic::new(NAME, whole, message);
         ConditionText::new(document).with_replacements(diagnostic, &replacements, &title, safety)
     }
@@ -125,45 +120,14 @@ impl<'e> BoolComparison<'e> {
 
 fn visit_comparisons(tree: &ValueTree<'_>, visit: &mut dyn FnMut(&BoolComparison<'_>)) {
     // Fast path: most comparisons are with `null` or a string.
-    if tree.source().contains("true") || tree.source().contains("false") {
-        ComparisonFinder { tested: HashSet::default(), visit }.visit_expr(tree.expression());
+    if !tree.source().contains("true") && !tree.source().contains("false") {
+        return;
     }
-}
 
-struct ComparisonFinder<'a> {
-    /// The conditions and logical operands so far. An expression is visited before its parts.
-    tested: HashSet<*const Expression>,
-    visit: &'a mut dyn FnMut(&BoolComparison<'_>),
-}
-
-impl ComparisonFinder<'_> {
-    fn add_tested(&mut self, condition: &Expression) {
-        self.tested.insert(without_parentheses(condition));
-    }
-}
-
-impl Visit for ComparisonFinder<'_> {
-    fn visit_expr(&mut self, node: &Expression) {
-        if let Some(comparison) =
-            BoolComparison::of(node, self.tested.contains(&ptr::from_ref(node)))
-        {
-            (self.visit)(&comparison);
+    let refinements = NullRefinements::new(tree);
+    visit_parts(tree.expression(), &mut |part, _| {
+        if let Some(comparison) = BoolComparison::of(part, &refinements) {
+            visit(&comparison);
         }
-
-        let condition = node.as_conditional().map(|conditional| &conditional.cond_expr);
-        for tested in logical_operands(node).into_iter().flatten().chain(condition) {
-            self.add_tested(tested);
-        }
-        visit_expr(self, node);
-    }
-
-    fn visit_for_cond(&mut self, node: &ForCond) {
-        self.add_tested(&node.expr);
-        visit_for_cond(self, node);
-    }
-
-    fn visit_if_template_expr(&mut self, node: &IfTemplateExpr) {
-        self.add_tested(&node.cond_expr);
-        visit_if_template_expr(self, node);
-    }
+    });
 }

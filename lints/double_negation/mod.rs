@@ -18,7 +18,7 @@ use crate::semantic::condition::expr::{Expr, Kind};
 use crate::semantic::condition::signs::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
-use crate::semantic::condition::visit_conditions;
+use crate::semantic::condition::{NullRefinements, visit_conditions};
 use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::document::{Document, Expressions};
@@ -42,7 +42,7 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
     for condition in source.conditions() {
         for negation in double_negations(&condition.parsed.expr) {
-            out.push(negation.diagnostic(source.document, Safety::Safe));
+            out.push(negation.diagnostic(source.document, None));
         }
     }
 }
@@ -57,7 +57,8 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if let Some(safety) = negation.safety_for_any_type() {
-                    out.push(negation.diagnostic(expressions.document, safety));
+                    let hazard = (safety == Safety::Unsafe).then_some(FixHazard::Null);
+                    out.push(negation.diagnostic(expressions.document, hazard));
                 }
             }
         });
@@ -67,12 +68,19 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
 /// Reports the remaining double negations, if their operand is a bool.
 fn check_with_types(context: &UnitContext<'_>) {
     context.visit_values(&["!"], |file, tree| {
+        let refinements = NullRefinements::new(tree);
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if negation.safety_for_any_type().is_none()
                     && let Some(safety) = context.safety_as_bool(file, negation.operand.span)
                 {
-                    context.report(file, negation.diagnostic(context.document(file), safety));
+                    let hazard = match safety {
+                        Safety::Unsafe => Some(FixHazard::Null),
+                        Safety::Safe => refinements
+                            .is_lost(negation.span(), negation.operand.span)
+                            .then_some(FixHazard::UnknownNullTest),
+                    };
+                    context.report(file, negation.diagnostic(context.document(file), hazard));
                 }
             }
         });
@@ -114,13 +122,14 @@ impl DoubleNegation<'_, '_> {
         None
     }
 
-    fn diagnostic(&self, document: Document<'_>, safety: Safety) -> Diagnostic {
-        let edits = remove_pairs(&self.chain, document);
-        Diagnostic::new(NAME, self.chain[0].expr.span, "redundant double negation").fix(Fix::new(
-            FixHazard::Null.qualify("remove both operators", safety),
-            safety,
-            edits,
-        ))
+    fn span(&self) -> Span {
+        self.chain[0].expr.span
+    }
+
+    fn diagnostic(&self, document: Document<'_>, hazard: Option<FixHazard>) -> Diagnostic {
+        let (title, safety) = FixHazard::qualify_if(hazard, "remove both operators");
+        let fix = Fix::new(title, safety, remove_pairs(&self.chain, document));
+        Diagnostic::new(NAME, self.span(), "redundant double negation").fix(fix)
     }
 }
 

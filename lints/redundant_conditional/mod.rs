@@ -14,7 +14,7 @@ use crate::diagnostic::refusal::FixHazard;
 use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
 use crate::lint::declare_lint;
 use crate::semantic::condition::{
-    ConditionText, as_negation, constant, is_boolean, lower, negation, reduction,
+    ConditionText, NullRefinements, as_negation, constant, is_boolean, lower, negation, reduction,
 };
 use crate::semantic::types::{Type, TypeShape};
 use crate::source::file_types::{FileType, Language, Semantics};
@@ -45,14 +45,19 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
     let has_types = file_type.language() != Language::Hcl;
 
     expressions.visit_trees_with(&["?"], |tree| {
+        let refinements = NullRefinements::new(tree);
         visit_conditionals(tree, |conditional| {
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
                 out.push(diagnostic);
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
                 if repetition.converted_value().is_none() {
-                    out.push(repetition.diagnostic(expressions.document, Some(Safety::Safe)));
+                    out.push(repetition.diagnostic(
+                        expressions.document,
+                        Some(Safety::Safe),
+                        &refinements,
+                    ));
                 } else if !has_types {
-                    out.push(repetition.diagnostic(expressions.document, None));
+                    out.push(repetition.diagnostic(expressions.document, None, &refinements));
                 }
             } else if !has_types {
                 out.extend(own_operand::check(tree, conditional, expressions.document, &|_| {
@@ -67,6 +72,7 @@ fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mu
 fn check_with_types(context: &UnitContext<'_>) {
     context.visit_values(&["?"], |file, tree| {
         let document = context.document(file);
+        let refinements = NullRefinements::new(tree);
         visit_conditionals(tree, |conditional| {
             let type_at = |span| context.type_at(file, span);
             if let Some(diagnostic) = own_operand::check(tree, conditional, document, &type_at) {
@@ -83,7 +89,7 @@ fn check_with_types(context: &UnitContext<'_>) {
             }
 
             let safety = context.safety_as_bool(file, condition);
-            context.report(file, repetition.diagnostic(document, safety));
+            context.report(file, repetition.diagnostic(document, safety, &refinements));
         });
     });
 }
@@ -134,16 +140,25 @@ impl<'a> RepeatedCondition<'a> {
         Some(Self { tree, conditional, is_negated: if_false })
     }
 
-    /// Returns the value that the conditional converts to a bool, and that nothing would convert after the fix. That is
-    /// `x` in `x ? true : false` and in `!x ? false : true`. A new `!` converts its operand just as the conditional does.
-    fn converted_value(&self) -> Option<&'a Expression> {
+    /// Returns the value that the fix leaves without a new operator: `x` in `x ? true : false` and in `!x ? false : true`.
+    fn kept_value(&self) -> Option<&'a Expression> {
         let condition = &self.conditional.cond_expr;
-        let value = if self.is_negated { &as_negation(condition)?.expr } else { condition };
-        if is_boolean(value) { None } else { Some(value) }
+        Some(if self.is_negated { &as_negation(condition)?.expr } else { condition })
+    }
+
+    /// Returns the value that the conditional converts to a bool, and that nothing would convert after the fix. A new `!`
+    /// converts its operand just as the conditional does.
+    fn converted_value(&self) -> Option<&'a Expression> {
+        self.kept_value().filter(|value| !is_boolean(value))
     }
 
     /// Returns the diagnostic, with a fix of this `safety`. There is none for a converted value of an unknown type.
-    fn diagnostic(&self, document: Document<'_>, safety: Option<Safety>) -> Diagnostic {
+    fn diagnostic(
+        &self,
+        document: Document<'_>,
+        safety: Option<Safety>,
+        refinements: &NullRefinements<'_>,
+    ) -> Diagnostic {
         let condition = self.span(&self.conditional.cond_expr);
         let whole = condition.to(self.span(&self.conditional.false_expr));
 
@@ -164,17 +179,20 @@ impl<'a> RepeatedCondition<'a> {
         };
 
         let diagnostic = Diagnostic::new(NAME, whole, message).label(label);
-        match safety {
-            Some(safety) => ConditionText::new(document).with_replacements(
-                diagnostic,
-                &replacements,
-                &FixHazard::Null.qualify(title, safety),
-                safety,
-            ),
+        let hazard = match safety {
             None => {
-                diagnostic.help("use the tested value itself, or `tobool(…)` if it can be a string")
+                return diagnostic
+                    .help("use the tested value itself, or `tobool(…)` if it can be a string");
             }
-        }
+            Some(Safety::Unsafe) => Some(FixHazard::Null),
+            Some(Safety::Safe) => self
+                .kept_value()
+                .filter(|kept| refinements.is_lost(self.span(self.conditional), self.span(*kept)))
+                .map(|_| FixHazard::UnknownNullTest),
+        };
+
+        let (title, safety) = FixHazard::qualify_if(hazard, title);
+        ConditionText::new(document).with_replacements(diagnostic, &replacements, &title, safety)
     }
 
     fn span(&self, node: &impl hcl_edit::Span) -> Span {

@@ -27,6 +27,7 @@ mod negation;
 mod null_guards;
 mod observation;
 mod overlap;
+mod refinement;
 mod review;
 mod same;
 mod scope;
@@ -38,8 +39,7 @@ mod verdict;
 pub(crate) use causes::{ConstantCause, has_leading_zero, has_more_than_its_value};
 pub(crate) use constant::constant;
 pub(crate) use hcl::{
-    LOGICAL_OPERATORS, OPERATORS, is_boolean, logical_operands, visit_conditions,
-    visit_observations,
+    LOGICAL_OPERATORS, OPERATORS, is_boolean, visit_conditions, visit_observations,
 };
 pub(crate) use implication::implies;
 pub(crate) use independent::is_independent;
@@ -50,6 +50,7 @@ pub(crate) use negation::{as_negation, negation, reduction};
 pub(crate) use null_guards::review_except_null_guards;
 pub(crate) use observation::{Observation, Term};
 pub(crate) use overlap::Cases;
+pub(crate) use refinement::NullRefinements;
 pub(crate) use review::review;
 pub(crate) use same::{same, spelling};
 pub(crate) use text::quote;

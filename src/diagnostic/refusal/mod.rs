@@ -96,6 +96,10 @@ pub(crate) enum Refusal {
     InvalidValueOfReplacement { name: String },
     #[error("`{name}` might use a different unit; check the value when you rename it")]
     DifferentUnit { name: String },
+    #[error("the result would be an object literal, which Nomad sends to the driver as a list")]
+    ObjectInDriverConfig,
+    #[error("the value might be `null`, empty, or a list already, so it cannot go into a list")]
+    NotListElement,
     #[error("a shallow clone needs a plain name, which could select another tag or branch")]
     QualifiedRevision,
     #[error("the policy would never fail")]

@@ -6,13 +6,14 @@ use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, Level};
 use crate::languages::interface::Loading;
-use crate::lint::LintTrait;
+use crate::lint::{DriverConfigCheck, LintTrait};
 use crate::lint::{LintOverrides, ParenthesisCheck, ReportFilter, add_from_unit, is_syntax_error};
 use crate::messages::{skipped_file, syntax_error};
 use crate::project::file::skip::FileSkip;
 use crate::project::file::{CheckState, FilePurpose, ProjectFile, prevents_loading};
 use crate::project::results::checked_file::{CheckedFile, FileCheck, OtherRelease};
 use crate::project::{FileDiagnostics, Project};
+use crate::source::file_types::Language;
 use crate::syntax::directives::MARK;
 use std::cell::LazyCell;
 use std::path::Path;
@@ -127,8 +128,15 @@ impl ProjectFile {
             .repair(project)
             .filter(|_| !flags.is_some_and(|flags| flags.leaves_out(syntax_error::NAME)));
         let mut parentheses = ParenthesisCheck::default();
+        let driver_configs = LazyCell::new(|| parsed.valid_document().map(DriverConfigCheck::new));
         for (level, diagnostic) in diagnostics {
             parentheses.run(diagnostic, &report.text, || parsed.valid_document());
+            if diagnostic.fix.is_some()
+                && report.file_type.language() == Language::Nomad
+                && let Some(driver_configs) = &*driver_configs
+            {
+                driver_configs.run(diagnostic);
+            }
             if let Some(repair) = repair.as_ref().filter(|_| is_syntax_error(diagnostic))
                 && let Some(edits) = repair.edits_for(diagnostic)
             {

@@ -76,7 +76,7 @@ pub(crate) enum AffectedReleases {
 #[derive(Clone, Copy)]
 pub(crate) struct DeprecatedItem<'a> {
     pub(crate) deprecation: &'a ToolDeprecation,
-    node: Node<'a>,
+    pub(crate) node: Node<'a>,
     /// The items of the body around it, and the schema of that body.
     siblings: BodyItems<'a>,
     body: &'a Body,
@@ -132,6 +132,13 @@ impl DeprecatedItem<'_> {
         let ToolDeprecation { name, text, .. } = self.deprecation;
         unknown_attribute::not_allowed(&self.node.key(), "the required version")
             .help(deprecated_attribute::deprecated("attribute", name, text))
+    }
+}
+
+impl EquivalentAttribute {
+    /// Checks whether the old value becomes the only element of a list.
+    pub(crate) const fn wraps_in_list(&self) -> bool {
+        matches!(self.conversion, Some(ValueConversion::List))
     }
 }
 

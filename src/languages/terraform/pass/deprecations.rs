@@ -14,7 +14,7 @@ use super::ModuleContext;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::program::TerraformTool;
-use crate::diagnostic::refusal::{OrRefusal, Refusal};
+use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
 use crate::id::FileId;
 use crate::languages::terraform::grammar;
 use crate::languages::terraform::grammar::backend_settings::BackendSchema;
@@ -25,7 +25,9 @@ use crate::schema::tool_deprecation::{
     DeprecatedItem, EquivalentAttribute, ToolDeprecation, ToolRelease,
 };
 use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
 use crate::version::MinorRelease;
+use hcl_edit::expr::Expression;
 
 const FIRST_OPENTOFU: MinorRelease = MinorRelease::new(1, 6);
 
@@ -130,6 +132,15 @@ fn fix(
     if !is_in_every_release && !toolchain.is_at_least(release) {
         return Err(Refusal::OlderReleaseAllowed { release: since.to_string() });
     }
+
+    // OpenTofu accepts variables here, and those might be `null`.
+    let is_string = setting.node.tree().is_none_or(|tree| {
+        matches!(
+            unwrapped(tree.expression()),
+            Expression::String(_) | Expression::StringTemplate(_)
+        )
+    });
+    refuse_if(replacement.wraps_in_list() && !is_string, Refusal::NotListElement)?;
 
     let program = match likely_tool(toolchain) {
         TerraformTool::Terraform => "terraform",

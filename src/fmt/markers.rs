@@ -1,8 +1,12 @@
 //! Recognizes the comments that mark the start and the end of a part of a file, for an editor or another tool.
+//!
+//! Most markers come in pairs, like `#region` and `#endregion`. A [lone marker](is_lone_marker) needs no counterpart.
 
 use super::document::TokenDocument;
-use crate::syntax::comments::{looks_like_code, strip_delimiters};
+use super::gap::line_end;
+use crate::syntax::comments::{comment_text, looks_like_code, strip_delimiters};
 use crate::syntax::document::Document;
+use crate::syntax::tags::has_only_tags;
 use foldhash::HashMap;
 use std::iter::zip;
 use std::ops::Range;
@@ -20,7 +24,7 @@ const LEADING_PAIRS: [[&str; 2]; 7] = [
 ];
 
 /// The texts that the two comments of a pair have anywhere.
-const PAIRS: [[&str; 2]; 11] = [
+const PAIRS: [[&str; 2]; 12] = [
     ["[START", "[END"],
     ["[start:", "[end:"],
     ["<editor-fold", "</editor-fold"],
@@ -32,7 +36,11 @@ const PAIRS: [[&str; 2]; 11] = [
     [":begin", ":end"],
     ["-start", "-end"],
     ["keep-sorted start", "keep-sorted end"],
+    ["LINT.IfChange", "LINT.ThenChange"],
 ];
+
+/// The phrases with which a comment divides a file, in lowercase.
+const DIVIDING_PHRASES: [&str; 2] = ["above this line", "below this line"];
 
 /// All pairs as they are spelled above, and then in lowercase.
 static PAIR_WORDS: LazyLock<[Vec<[String; 2]>; 2]> = LazyLock::new(|| {
@@ -102,11 +110,36 @@ pub(super) fn is_paired_marker(doc: &TokenDocument, comment: usize) -> bool {
     paired_word(doc, comment).is_some()
 }
 
-/// Returns the indexes of all [paired markers](is_paired_marker) among the tokens of a `document`.
+/// Checks for a `comment` whose own position matters. A template engine reads its tags in comments too:
+///
+/// ```hcl
+/// # {% if debug %}
+/// # DO NOT EDIT BELOW THIS LINE
+/// ```
+pub(super) fn is_lone_marker(doc: &TokenDocument, comment: usize) -> bool {
+    let content = comment_text(doc.token_text(comment));
+    let has_phrase = |phrase: &&str| {
+        let mut parts = content.as_bytes().windows(phrase.len());
+        parts.any(|part| part.eq_ignore_ascii_case(phrase.as_bytes()))
+    };
+    has_only_tags(content) || DIVIDING_PHRASES.iter().any(has_phrase)
+}
+
+/// Checks for a [lone marker](is_lone_marker) between the token `start` and an `item`, or at the end of its last line.
+pub(super) fn has_lone_marker_beside(doc: &TokenDocument, start: usize, item: usize) -> bool {
+    let tokens = doc.outline.item(item).tokens();
+    let after = tokens.end..line_end(doc, tokens.end);
+    let mut comments = doc.comments(start..tokens.start).chain(doc.comments(after));
+    comments.any(|comment| is_lone_marker(doc, comment))
+}
+
+/// Returns the indexes of all paired and lone markers among the tokens of a `document`.
 pub(crate) fn range_markers(document: Document<'_>) -> Vec<usize> {
     let Document::Native { text, tokens, outline } = document else { return Vec::new() };
     let doc = TokenDocument::of_parts(text, tokens, outline);
-    doc.comments(0..tokens.len()).filter(|&comment| is_paired_marker(&doc, comment)).collect()
+    doc.comments(0..tokens.len())
+        .filter(|&comment| is_paired_marker(&doc, comment) || is_lone_marker(&doc, comment))
+        .collect()
 }
 
 /// Checks whether a marker among `tokens` has its counterpart elsewhere in the file.

@@ -67,6 +67,32 @@ pub(crate) fn has_tag(code: &str) -> bool {
     ["{{", "<%", "{%", "[[ "].iter().any(|opening| code.contains(opening))
 }
 
+/// Checks whether the `content` of a comment is one or more tags and nothing else, like `{% if debug %}` or `%{ endif }`.
+pub(crate) fn has_only_tags(content: &str) -> bool {
+    let mut rest = content.trim();
+    while let Some(length) = braced_tag_length(rest).or_else(|| Some(parse_tag(rest)?.1)) {
+        rest = rest[length..].trim_start();
+        if rest.is_empty() {
+            return true;
+        }
+    }
+    false
+}
+
+/// Returns the length of the `%{…}` or `{{…}}` that `text` starts with, whatever is inside.
+fn braced_tag_length(text: &str) -> Option<usize> {
+    if !text.starts_with("%{") && !text.starts_with("{{") {
+        return None;
+    }
+
+    let mut depth = 0;
+    let last = text.bytes().position(|byte| {
+        depth += i32::from(byte == b'{') - i32::from(byte == b'}');
+        byte == b'}' && depth == 0
+    })?;
+    Some(last + 1)
+}
+
 /// Checks whether there are `errors`, and all are at a `${` or `%{` outside of a string, as in a file
 /// for `templatefile` or `envsubst`.
 pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {

@@ -22,7 +22,7 @@ use super::heading::{ItemHeading, ends_by_itself, find_heading, is_section_bound
 use crate::config::SortedBlockTypes;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
-use crate::fmt::markers::is_paired_marker;
+use crate::fmt::markers::{has_lone_marker_beside, is_paired_marker};
 use crate::syntax::literal::unescape;
 use crate::syntax::token::TokenKind;
 use std::borrow::Cow;
@@ -129,6 +129,7 @@ fn movable_items<'a>(
         if doc
             .comments(doc.outline.item(index).end..end)
             .any(|comment| is_paired_marker(doc, comment))
+            || has_lone_marker_beside(doc, gap.lines_end(doc), index)
         {
             continue;
         }

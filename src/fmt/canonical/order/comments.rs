@@ -19,7 +19,7 @@ use super::disabled_code::DisabledCode;
 use super::heading::{ItemHeading, find_heading, is_plain_title, is_section_boundary};
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
-use crate::fmt::markers::has_unbalanced_markers;
+use crate::fmt::markers::{has_lone_marker_beside, has_unbalanced_markers, is_lone_marker};
 use crate::syntax::comments::comment_text;
 use crate::syntax::directives::{
     applies_to_next_item, applies_to_next_line, belongs_to_item, covers_block,
@@ -63,6 +63,7 @@ pub(super) fn commented_items(doc: &TokenDocument, mut body: BodyItems) -> Vec<C
 
         let is_pinned = doc.is_skipped(index)
             || has_unbalanced_markers(doc, gap.lines_end(doc)..end)
+            || has_lone_marker_beside(doc, gap.lines_end(doc), index)
             || is_pinned_by_header(doc, &gap, index);
         let starts_section = parts.starts_section || is_pinned || follows_pinned_item;
         follows_pinned_item = is_pinned;
@@ -151,6 +152,10 @@ impl GapParts {
         let start = gap.continuation_end(doc);
         let lines = start..gap.lines_end(doc);
         let code = DisabledCode::find(doc, lines.clone(), Some(doc.name(item)));
+
+        // A lone marker that passes for a plain title, like `# <% if debug %>`, holds its item as any such title does.
+        let is_title_a_marker =
+            plain_title.as_ref().is_some_and(|line| is_lone_marker(doc, line.start));
         let boundary = SectionBoundary::find(doc, gap, lines.clone(), &code, item)
             .or(plain_title.map(|lines| SectionBoundary { lines, may_be_about_item: true }));
         let starts_section = gap.starts_body || boundary.is_some();
@@ -179,6 +184,7 @@ impl GapParts {
         let is_covered =
             doc.follows_next_line_directive(gap.tokens.start) && !gap.starts_with_blank_line(doc);
         parts.is_tied |= is_covered
+            || is_title_a_marker
             || code.has_related_above_unrelated()
             || has_directive_for_item(doc, gap, start..parts.leading_start);
 

@@ -113,8 +113,8 @@ impl<'a> OpenItem<'a> {
         let name = first.text(line);
         let is_name =
             first.kind == TokenKind::Identifier && !matches!(name, "true" | "false" | "null");
-        let is_attribute =
-            rest.first().is_some_and(|next| next.kind == TokenKind::Equal) && !ends_in_prose(rest);
+        let is_attribute = rest.first().is_some_and(|next| next.kind == TokenKind::Equal)
+            && !ends_in_prose(rest, line);
 
         (is_name && (is_attribute || continues_block_header(rest))).then_some(Self {
             name,
@@ -142,12 +142,27 @@ impl<'a> OpenItem<'a> {
     }
 }
 
-/// Checks for two words in a row outside brackets, as in `size = 0 would stop the service`. No value has them.
-fn ends_in_prose(tokens: &[Token]) -> bool {
+/// Checks the `tokens` of a `line` for what no value has: two words in a row, or the end of a bracket that isn't open.
+///
+/// ```hcl
+/// # size = 0 would stop the service
+/// # workers = 4 (the default on big hosts)
+/// # workers = 4) and a pool for each
+/// ```
+fn ends_in_prose(tokens: &[Token], line: &str) -> bool {
+    use TokenKind::{Identifier, OpenBrace, OpenBracket, OpenDirective};
+
+    // `[for s in var.subnets : s.id]` and `"%{ if on }…"` do have such words.
+    let has_keywords = tokens.array_windows().any(|[open, word]| match open.kind {
+        OpenBrace | OpenBracket => word.text(line) == "for",
+        kind => kind == OpenDirective,
+    });
+
     let mut depth = 0;
     tokens.array_windows().any(|[token, next]| {
-        depth += token.kind.nesting();
-        depth == 0 && token.kind == TokenKind::Identifier && next.kind == TokenKind::Identifier
+        depth += next.kind.nesting();
+        let are_words = token.kind == Identifier && next.kind == Identifier;
+        depth < 0 || (are_words && (depth == 0 || !has_keywords))
     })
 }
 

@@ -16,7 +16,7 @@
 
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::line_end;
-use crate::fmt::markers::{MarkerKind, is_paired_marker, marker_kind};
+use crate::fmt::markers::{MarkerKind, is_lone_marker, is_paired_marker, marker_kind};
 use crate::syntax::comments::{
     FILE_HEADER_WORDS, has_only_signs, is_ruler, looks_like_code, strip_delimiters,
 };
@@ -48,6 +48,8 @@ enum CommentRole {
     ClosesHeading,
     /// A heading in one line: `### Required`, or `#region Mail`.
     Title,
+    /// `# {% endif %}`, or `# Do not edit below this line.`
+    LoneMarker,
     /// `# trivy:ignore:AVD-AWS-0092`
     BlockDirective,
     /// `# tflint-ignore-file: a # rf-lint: allow(b)`
@@ -93,22 +95,26 @@ pub(super) fn find_heading(
                 follows_directive = true;
                 is_open = false;
             }
-            CommentRole::Text if block > 0 && is_framed_sentence(doc, comment, first_comment) => {
+            CommentRole::Text | CommentRole::LoneMarker
+                if block > 0 && is_framed_sentence(doc, comment, first_comment) =>
+            {
                 return Some(ItemHeading::Inseparable);
             }
-            CommentRole::Title | CommentRole::Text if is_open => last_comment = Some(comment),
-            CommentRole::Title => {
+            CommentRole::Title | CommentRole::LoneMarker | CommentRole::Text if is_open => {
+                last_comment = Some(comment);
+            }
+            CommentRole::Text | CommentRole::LoneMarker
+                if Some(comment) == only_comment && may_be_title(doc, comment, block) =>
+            {
+                return Some(ItemHeading::Inseparable);
+            }
+            CommentRole::Title | CommentRole::LoneMarker => {
                 // In the middle of a longer comment, the title may be a part of the text about the block.
                 let follows_text = doc.comments(first_comment..comment).next_back() != last_comment;
                 if follows_text || is_continued(doc, comment) {
                     return Some(ItemHeading::Inseparable);
                 }
                 last_comment = Some(comment);
-            }
-            CommentRole::Text
-                if Some(comment) == only_comment && may_be_title(doc, comment, block) =>
-            {
-                return Some(ItemHeading::Inseparable);
             }
             CommentRole::Text => {}
         }
@@ -204,10 +210,11 @@ fn title_role(doc: &TokenDocument, comment: usize) -> Option<CommentRole> {
     if is_title(doc.token_text(comment)) {
         return Some(CommentRole::Title);
     }
-    Some(match marker_kind(doc, comment)? {
-        MarkerKind::Conventional => CommentRole::Title,
-        MarkerKind::Informal => CommentRole::AmbiguousMarker,
-    })
+    match marker_kind(doc, comment) {
+        Some(MarkerKind::Conventional) => Some(CommentRole::Title),
+        Some(MarkerKind::Informal) => Some(CommentRole::AmbiguousMarker),
+        None => is_lone_marker(doc, comment).then_some(CommentRole::LoneMarker),
+    }
 }
 
 /// Checks whether a `comment` that starts with `##` goes on in the next line, in the same style.

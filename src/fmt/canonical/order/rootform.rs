@@ -4,7 +4,7 @@ use super::{BodyOrder, OrderedBlock, PlacedItem, SortedSection, ordered_blocks};
 use crate::config::BlankLines;
 use crate::fmt::document::TokenDocument;
 use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
-use crate::fmt::markers::has_unbalanced_markers;
+use crate::fmt::markers::{has_lone_marker_beside, has_unbalanced_markers, is_lone_marker};
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 
@@ -23,7 +23,7 @@ pub(crate) struct RootformOrder {
 struct RankedItem {
     placed: PlacedItem,
     rank: usize,
-    /// Whether it's skipped, or has one marker of a pair. It then stays, and no other item moves past it.
+    /// Whether it's skipped, or has a lone marker or one of a pair. It then stays, and no other item moves past it.
     is_pinned: bool,
     /// Whether it ends with comment lines. Without a blank line below, they would belong to the next item.
     has_trailing_comments: bool,
@@ -101,7 +101,9 @@ impl RootformOrder {
                 placed: PlacedItem { index, tokens: start..trailing_end, blank_lines },
                 rank: rank_of(index),
                 is_pinned: doc.is_skipped(index)
-                    || has_unbalanced_markers(doc, start..trailing_end),
+                    || has_unbalanced_markers(doc, start..trailing_end)
+                    || has_lone_marker_beside(doc, start, index)
+                    || doc.comments(end..trailing_end).any(|below| is_lone_marker(doc, below)),
                 has_trailing_comments: trailing_end > end,
             });
             follows_block = doc.is_multiline_block(index);

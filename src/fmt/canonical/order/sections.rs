@@ -1,6 +1,6 @@
 //! Sorts a body outside Rootform, one *section* at a time, and decides on its blank lines.
 //!
-//! A heading or a paired marker ends a section, and an item that can't move is a section by itself. This body has
+//! A heading or a marker ends a section, and an item that can't move is a section by itself. This body has
 //! two, and is in order:
 //!
 //! ```hcl

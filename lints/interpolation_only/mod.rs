@@ -18,8 +18,8 @@ use crate::syntax::literal::span_of;
 use crate::syntax::precedence::needs_parentheses;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::syntax::unwrap::{
-    RUNTIME_ROOTS, ValuePosition, Wrapper, WrapperRole, find_wrappers, parenthesize_key,
-    remove_wrappers,
+    RUNTIME_ROOTS, ValuePosition, Wrapper, WrapperRole, find_wrappers, has_waypoint_reference,
+    parenthesize_key, remove_wrappers,
 };
 use std::cell::LazyCell;
 
@@ -88,7 +88,8 @@ fn is_placeholder(wrapper: &Wrapper<'_>, file_type: FileType) -> bool {
 
     (file_type.kind.is_placeholder)(&text[span_of(wrapper.expression).range()])
         || (file_type.language() == Language::Hcl
-            && wrapper.tokens.windows(3).any(starts_runtime_name))
+            && (wrapper.tokens.windows(3).any(starts_runtime_name)
+                || has_waypoint_reference(text, wrapper.tokens)))
 }
 
 /// Reports a wrapper whose expression may need parentheses.

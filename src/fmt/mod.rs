@@ -113,7 +113,8 @@ impl Formatter {
     fn root_cause(&mut self, text: &str, rejection: Rejection) -> Rejection {
         self.reader.read(text);
         let doc = TokenDocument::new(text, &self.reader);
-        let laid_out = skip::lay_out_unskipped(&doc, &mut self.scratch).unwrap_or_default();
+        let laid_out =
+            skip::lay_out_unskipped(&doc, || false, &mut self.scratch).unwrap_or_default();
         laid_out.and_then(|laid_out| check_same_tokens(&doc, &laid_out).err()).unwrap_or(rejection)
     }
 }
@@ -139,7 +140,10 @@ fn format_json(text: &str, context: &FormatContext) -> Formatted {
         Formatted::Changed(laid_out) => Some(laid_out),
         failure => return failure,
     };
-    if !style.has_canonical_json() || file_type.kind.form != Form::Rootform {
+    if context.is_layout_only
+        || !style.has_canonical_json()
+        || file_type.kind.form != Form::Rootform
+    {
         return Formatted::from_result(Ok(laid_out));
     }
 

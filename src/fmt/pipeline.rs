@@ -155,7 +155,10 @@ impl Pipeline<'_> {
             Step::RootformOrder => self.sort_rootform(doc),
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
             Step::BlankLines => self.set_blank_lines(doc),
-            Step::Layout => skip::lay_out_unskipped(doc, self.scratch)?,
+            Step::Layout => {
+                let is_for_hcl1 = || plan.form == Form::Layout && plan.reader.is_for_hcl1(doc.text);
+                skip::lay_out_unskipped(doc, is_for_hcl1, self.scratch)?
+            }
             Step::FullStyle => plan.full_style.and_then(|width| full::step(doc, width)),
         })
     }

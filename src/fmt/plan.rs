@@ -14,6 +14,7 @@ use crate::source::file_types::{FileType, Form};
 
 /// What the formatter knows about a text, apart from the text itself.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct FormatContext<'s> {
     pub(crate) file_type: FileType,
     pub(crate) style: &'s FmtStyle,
@@ -21,6 +22,10 @@ pub(crate) struct FormatContext<'s> {
     pub(crate) variable_file: VariableFile,
     /// The version that the file is read as, if something other than the text shows it.
     pub(crate) hcl_version: Option<HclVersion>,
+    /// Whether the whole file has a [placeholder](super::WrapperAnalysis::has_bare_name), which an excerpt may lack.
+    pub(crate) has_placeholder: bool,
+    /// Whether the text only gets the layout, whatever its language and the settings are.
+    pub(crate) is_layout_only: bool,
     /// Whether the text is only some of the file's top-level items. They keep their order, because the text may lack
     /// comments that have to move with them.
     pub(crate) is_excerpt: bool,
@@ -63,6 +68,8 @@ impl<'s> FormatContext<'s> {
             schema: FileSchema::None,
             variable_file: VariableFile::No,
             hcl_version: None,
+            has_placeholder: false,
+            is_layout_only: false,
             is_excerpt: false,
             stops_at_first_change: false,
         }
@@ -74,6 +81,8 @@ impl<'s> FormatContext<'s> {
 pub(super) struct FormatPlan<'s> {
     /// The form that the language always has.
     pub(super) form: Form,
+    /// What is known about the program that reads the file.
+    pub(super) reader: WrapperRules,
     /// The wrappers to remove, if `canonical` extends that form.
     pub(super) wrappers: Option<WrapperRules>,
     /// Whether constant strings become literals.
@@ -102,10 +111,12 @@ impl<'s> FormatPlan<'s> {
     pub(super) fn new(context: &FormatContext<'s>) -> Self {
         let FormatContext { file_type, style, .. } = *context;
         let form = file_type.kind.form;
+        let reader = WrapperRules::of(context);
 
         let common = Self {
             form,
-            wrappers: style.is_canonical().then(|| WrapperRules::of(context)),
+            reader,
+            wrappers: style.is_canonical().then_some(reader),
             writes_literals: style.literals,
             order: ItemOrder::of(context),
             spaces_groups: form == Form::Terraform && style.terraform_order,
@@ -117,6 +128,14 @@ impl<'s> FormatPlan<'s> {
         };
 
         match form {
+            _ if context.is_layout_only => Self {
+                form: Form::Layout,
+                wrappers: None,
+                order: ItemOrder::AsWritten,
+                spaces_groups: false,
+                full_style: None,
+                ..common
+            },
             Form::Layout => common,
             Form::Terraform if context.is_excerpt => {
                 Self { sort_attributes: style.sorted_attributes(), ..common }

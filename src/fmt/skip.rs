@@ -19,7 +19,7 @@
 
 use super::canonical::Rejection;
 use super::document::TokenDocument;
-use super::layout::{Scratch, layout};
+use super::layout::{Scratch, layout_for_reader};
 use crate::span::Span;
 use crate::syntax::comments::comment_text;
 use crate::syntax::directives::{
@@ -187,9 +187,12 @@ fn with_bracketed_lines(tokens: &[Token], line_start: usize) -> Range<usize> {
 /// Applies the layout to all lines except the skipped lines. Returns `None` if that changes nothing.
 pub(super) fn lay_out_unskipped(
     doc: &TokenDocument,
+    is_for_hcl1: impl FnOnce() -> bool,
     scratch: &mut Scratch,
 ) -> Result<Option<String>, Rejection> {
-    let Some(laid_out) = layout(doc.text, doc.tokens, scratch)? else { return Ok(None) };
+    let Some(laid_out) = layout_for_reader(doc.text, doc.tokens, is_for_hcl1, scratch)? else {
+        return Ok(None);
+    };
     let skipped = doc.skipped_lines();
     if skipped.is_empty() {
         return Ok(Some(laid_out));

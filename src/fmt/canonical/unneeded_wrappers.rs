@@ -24,10 +24,10 @@ use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::unwrap::{
-    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, find_wrappers, is_evidently_hcl2,
-    wrapped_words,
+    EVALUATED_ROOTS, RUNTIME_ROOTS, Wrapper, WrapperRole, find_wrappers, has_waypoint_reference,
+    is_evidently_hcl2, wrapped_words,
 };
-use foldhash::{HashMap, HashSet};
+use foldhash::HashMap;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -49,6 +49,8 @@ pub(crate) enum WrapperRules {
     Hcl2,
     /// Any program, so only the file itself can show that it's HCL 2.
     Unknown,
+    /// Like `Unknown`, for an excerpt of a file that [has a bare name](WrapperAnalysis::has_bare_name).
+    UnknownTemplate,
 }
 
 impl WrapperRules {
@@ -68,7 +70,19 @@ impl WrapperRules {
             _ if context.hcl_version == Some(HclVersion::Two) => Self::Hcl2,
             _ if has_schema || kind.language == Language::Schema => Self::Hcl2,
             _ if context.file_type.is_terraform_stack() => Self::Hcl2,
+            _ if context.has_placeholder => Self::UnknownTemplate,
             _ => Self::Unknown,
+        }
+    }
+
+    /// Checks whether a `text` has the signature of a program that reads HCL 1, where `${…}` is plain text.
+    pub(in crate::fmt) fn is_for_hcl1(self, text: &str) -> bool {
+        match self {
+            Self::Hcl1 => true,
+            Self::Unknown | Self::UnknownTemplate | Self::Hcl2 | Self::Nomad => {
+                hcl1::is_for_known_program(text)
+            }
+            _ => false,
         }
     }
 
@@ -91,12 +105,20 @@ pub(crate) struct WrapperAnalysis<'a> {
     is_for_hcl1: OnceCell<bool>,
     /// See [`is_evidently_hcl2`].
     is_evidently_hcl2: OnceCell<bool>,
-    /// See [`bake_variables`].
-    bake_variables: OnceCell<HashSet<&'a str>>,
+    has_bare_name: OnceCell<bool>,
+    bake_variables: OnceCell<HashMap<&'a str, BakeVariable>>,
     /// The `dynamic` blocks with their variables.
     iterators: OnceCell<Vec<(usize, &'a str)>>,
     /// The attribute of the last wrapper, which often has the next one too.
     last_value: RefCell<Option<(usize, Rc<ValueFacts>)>>,
+}
+
+/// A name that a Bake file defines with a `variable` block or a top-level attribute.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum BakeVariable {
+    Evaluated,
+    /// Its value reads its own name. Bake rejects that as a cycle, so a script must replace the name first.
+    Placeholder,
 }
 
 /// What the tree of one attribute's value says about the wrappers in it. All spans are those in the file.
@@ -122,6 +144,7 @@ impl<'a> WrapperAnalysis<'a> {
             rules,
             is_for_hcl1: OnceCell::new(),
             is_evidently_hcl2: OnceCell::new(),
+            has_bare_name: OnceCell::new(),
             bake_variables: OnceCell::new(),
             iterators: OnceCell::new(),
             last_value: RefCell::new(None),
@@ -173,10 +196,22 @@ impl<'a> WrapperAnalysis<'a> {
 
     /// Checks for a string that starts with a name without a value in HCL, like `"${PROJECT}-logs"`.
     pub(crate) fn has_free_word(&self) -> bool {
-        wrapped_words(self.doc.tokens).any(|word| {
-            let names = &self.value_around(word).free_names;
-            names.binary_search_by_key(&word.start, |name| name.span.start).is_ok()
+        wrapped_words(self.doc.tokens).any(|word| self.is_free_name(word))
+    }
+
+    /// Checks for a wrapper like `"${stage}"`, around a name that no loop defines. If the reader is unknown, the file
+    /// may then be a template, in which `"${lower(stage)}"` needs its wrapper just as much.
+    pub(crate) fn has_bare_name(&self) -> bool {
+        *self.has_bare_name.get_or_init(|| {
+            self.wrappers().any(
+                |wrapper| matches!(bare(wrapper.expression), [name] if self.is_free_name(name.span)),
+            )
         })
+    }
+
+    fn is_free_name(&self, word: Span) -> bool {
+        let names = &self.value_around(word).free_names;
+        names.binary_search_by_key(&word.start, |name| name.span.start).is_ok()
     }
 
     /// Checks for a wrapper that only stays because the file has the signature of a program that reads HCL 1.
@@ -194,15 +229,9 @@ impl<'a> WrapperAnalysis<'a> {
         Some(covered.find(|wrapper| !self.is_evaluated(wrapper))?.around.span)
     }
 
-    /// Checks whether the file has the signature of a program that reads HCL 1, where `${…}` is plain text.
+    /// See [`WrapperRules::is_for_hcl1`].
     pub(super) fn is_for_hcl1(&self) -> bool {
-        match self.rules {
-            WrapperRules::Hcl1 => true,
-            WrapperRules::Unknown | WrapperRules::Hcl2 | WrapperRules::Nomad => {
-                *self.is_for_hcl1.get_or_init(|| hcl1::is_for_known_program(self.doc.text))
-            }
-            _ => false,
-        }
+        *self.is_for_hcl1.get_or_init(|| self.rules.is_for_hcl1(self.doc.text))
     }
 
     /// Checks whether HCL 2 evaluates a wrapper, and no other program fills it in.
@@ -238,26 +267,29 @@ impl<'a> WrapperAnalysis<'a> {
         let [first, end] = [wrapper.around.span.start, wrapper.around.span.end]
             .map(|offset| value.free_names.partition_point(|name| name.span.start < offset));
         (is_whole_value && value.is_constant_string)
-            || self.evaluates_names(expression, &value.free_names[first..end])
+            || self.evaluates_names(wrapper, &value.free_names[first..end])
     }
 
-    /// Checks whether HCL 2 evaluates a wrapped `expression` with these free `names`.
-    fn evaluates_names(&self, expression: &[Token], names: &[Name<'_>]) -> bool {
+    /// Checks whether HCL 2 evaluates a `wrapper` with these free `names`.
+    fn evaluates_names(&self, wrapper: &Wrapper<'_>, names: &[Name<'_>]) -> bool {
+        let expression = bare(wrapper.expression);
         if let ([_], [bare_name]) = (expression, names) {
             return self.rules == WrapperRules::Bake
-                && self
-                    .bake_variables
-                    .get_or_init(|| bake_variables(&self.doc))
-                    .contains(&*bare_name.text);
+                && self.bake_variable(bare_name) == Some(BakeVariable::Evaluated);
         }
 
         let has_only_evaluated_names =
             names.iter().all(|name| EVALUATED_ROOTS.contains(&&*name.text));
         let has_runtime_name = names.iter().any(|name| RUNTIME_ROOTS.contains(&&*name.text));
+        let is_for_runtime = || {
+            has_runtime_name
+                || (names.iter().any(|name| name.text == "config")
+                    && has_waypoint_reference(self.doc.text, wrapper.tokens))
+        };
+        let reads_only_variables = has_only_evaluated_names && !names.is_empty();
         let is_hcl2 = || {
             let TokenDocument { text, tokens, outline, .. } = self.doc;
-            (has_only_evaluated_names && !names.is_empty())
-                || *self.is_evidently_hcl2.get_or_init(|| is_evidently_hcl2(text, tokens, outline))
+            *self.is_evidently_hcl2.get_or_init(|| is_evidently_hcl2(text, tokens, outline))
         };
 
         match self.rules {
@@ -266,12 +298,50 @@ impl<'a> WrapperAnalysis<'a> {
             | WrapperRules::Terragrunt
             | WrapperRules::Packer => true,
             WrapperRules::Hcl1 => false,
-            WrapperRules::Bake | WrapperRules::Hcl2 => !has_runtime_name,
-            WrapperRules::Unknown => !has_runtime_name && is_hcl2(),
+            WrapperRules::Bake => {
+                let is_placeholder =
+                    |name| self.bake_variable(name) == Some(BakeVariable::Placeholder);
+                !has_runtime_name && !names.iter().any(is_placeholder)
+            }
+            WrapperRules::Hcl2 => !is_for_runtime(),
+            WrapperRules::Unknown => {
+                reads_only_variables || (!is_for_runtime() && is_hcl2() && !self.has_bare_name())
+            }
+            WrapperRules::UnknownTemplate => reads_only_variables,
             WrapperRules::VariableFile => names.is_empty(),
             // In a `config` block, Nomad reads an object literal as a block, but only without the wrapper.
-            WrapperRules::Nomad => has_only_evaluated_names && !is_object(expression) && is_hcl2(),
+            WrapperRules::Nomad => {
+                has_only_evaluated_names
+                    && !is_object(expression)
+                    && (reads_only_variables || is_hcl2())
+            }
         }
+    }
+
+    fn bake_variable(&self, name: &Name<'_>) -> Option<BakeVariable> {
+        self.bake_variables.get_or_init(|| self.find_bake_variables()).get(&*name.text).copied()
+    }
+
+    fn find_bake_variables(&self) -> HashMap<&'a str, BakeVariable> {
+        let doc = &self.doc;
+        let is_default = |item: &usize| !doc.is_block(*item) && doc.name(*item) == "default";
+        let definition = |item| match doc.name(item) {
+            name if !doc.is_block(item) => Some((name, Some(item))),
+            "variable" => {
+                Some((doc.labels(item).next()?, doc.outline.body(Some(item)).find(is_default)))
+            }
+            _ => None,
+        };
+
+        let mut variables = HashMap::default();
+        for (name, attribute) in doc.outline.body(None).filter_map(definition) {
+            let variable = variables.entry(name).or_insert(BakeVariable::Evaluated);
+            let mut tokens = attribute.into_iter().flat_map(|attribute| doc.value(attribute));
+            if tokens.any(|token| token.text(doc.text) == name && self.is_free_name(token.span)) {
+                *variable = BakeVariable::Placeholder;
+            }
+        }
+        variables
     }
 
     fn attribute_around(&self, span: Span) -> usize {
@@ -368,14 +438,4 @@ fn iterator_of<'a>(doc: &TokenDocument<'a>, block: usize) -> Option<&'a str> {
 fn is_object(expression: &[Token]) -> bool {
     expression.first().is_some_and(|first| first.kind == TokenKind::OpenBrace)
         && group(expression) == Some(expression.len())
-}
-
-/// Returns the names that a Bake file defines with a `variable` block or a top-level attribute.
-fn bake_variables<'a>(doc: &TokenDocument<'a>) -> HashSet<&'a str> {
-    let defined_name = |item| match doc.name(item) {
-        name if !doc.is_block(item) => Some(name),
-        "variable" => doc.labels(item).next(),
-        _ => None,
-    };
-    doc.outline.body(None).filter_map(defined_name).collect()
 }

@@ -9,11 +9,15 @@
 //! ```
 //!
 //! This file splits the text into lines and aligns them. `indent` indents them, and `spacing` decides on the spaces
-//! between adjacent tokens. `check` detects texts that already have their layout.
+//! between adjacent tokens. `check` detects texts that already have their layout, and `strings` protects the
+//! strings of HCL 1.
 
 mod check;
 mod indent;
 mod spacing;
+mod strings;
+
+pub(super) use strings::layout_for_reader;
 
 use super::canonical::Rejection;
 use super::checks::check_size;

@@ -3,7 +3,8 @@
 use crate::config::{Config, FmtStyle};
 use crate::db::{Files, ParsedFile, Storage};
 use crate::fmt::{
-    FileSchema, FormatContext, Formatted, Formatter, HclVersion, VariableFile, WrapperRules,
+    FileSchema, FormatContext, Formatted, Formatter, HclVersion, VariableFile, WrapperAnalysis,
+    WrapperRules,
 };
 use crate::lint::custom::lint_file_grammar;
 use crate::project::Overrides;
@@ -12,9 +13,11 @@ use crate::project::not_hcl::needs_its_quotes;
 use crate::project::schema_users::with_subject;
 use crate::schema::find::{SchemaFailure, UsableSchema};
 use crate::source::file_types::{
-    FileType, Language, has_name_of_tool, has_variable_file_name, is_packer_template,
+    FileType, Form, Language, has_name_of_tool, has_variable_file_name, is_packer_template,
 };
+use crate::syntax::document::Document;
 use crate::syntax::hcl1;
+use crate::syntax::unwrap::has_wrapped_word;
 use std::path::Path;
 
 /// Returns the formatter's settings for the file at the absolute `path`.
@@ -99,11 +102,12 @@ impl<'a> FileFormatter<'a> {
     pub(in crate::project) fn format_excerpt(self, text: &str) -> Formatted {
         let mut formatter = Formatter::default();
         let signature = self.has_hcl1_signature().then_some(HclVersion::One);
+        let has_placeholder = self.has_placeholder();
         self.format_with(|context| {
             let hcl_version = context.hcl_version.or(signature);
             formatter.format_in_context(
                 text,
-                &FormatContext { is_excerpt: true, hcl_version, ..context },
+                &FormatContext { is_excerpt: true, hcl_version, has_placeholder, ..context },
             )
         })
     }
@@ -118,6 +122,25 @@ impl<'a> FileFormatter<'a> {
 
     /// Like [`Self::format_with`], but also returns why the result lacks changes of the canonical form.
     pub(in crate::project) fn format_and_explain(
+        self,
+        mut format: impl FnMut(FormatContext<'_>) -> Formatted,
+    ) -> (Formatted, Option<CanonicalExemption>) {
+        let (result, exemption) = self.format_by_settings(&mut format);
+
+        // No setting turns off Rootform's canonical form, so its generated files need a rule of their own.
+        if self.file_type.kind.form == Form::Rootform
+            && matches!(result, Formatted::Changed(_) | Formatted::Rejected(_))
+            && self.is_generated()
+        {
+            let laid_out = format(FormatContext { is_layout_only: true, ..self.context_by_name() });
+            let is_exempt = exemption.is_some() || laid_out != result;
+            return (laid_out, is_exempt.then_some(CanonicalExemption::Generated));
+        }
+        (result, exemption)
+    }
+
+    /// Formats with or without `canonical`, depending on that setting, its default, and the exemptions.
+    fn format_by_settings(
         self,
         mut format: impl FnMut(FormatContext<'_>) -> Formatted,
     ) -> (Formatted, Option<CanonicalExemption>) {
@@ -206,6 +229,23 @@ impl<'a> FileFormatter<'a> {
         self.files.text(self.path).is_some_and(|text| hcl1::is_for_known_program(&text))
     }
 
+    /// Checks for a wrapper like `"${stage}"`. With syntax errors, any wrapped word may be one.
+    fn has_placeholder(self) -> bool {
+        let file = self.files.get::<ParsedFile>(self.path);
+        let Some(Document::Native { text, tokens, outline }) = file.valid_document() else {
+            return has_wrapped_word(&file.text);
+        };
+        WrapperAnalysis::new(text, tokens, outline, WrapperRules::Unknown).has_bare_name()
+    }
+
+    fn is_generated(self) -> bool {
+        let Self { path, files, .. } = self;
+
+        // Fast path: most files start with a name, and so have no header to parse.
+        files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic))
+            && files.get::<ParsedFile>(path).is_marked_as_generated()
+    }
+
     fn linted_type(self) -> FileType {
         linted_type(self.path, self.file_type, self.files)
     }
@@ -263,15 +303,6 @@ impl<'a> FileFormatter<'a> {
             return Some(CanonicalExemption::Generated);
         }
         needs_its_quotes(path, file_type, files).then_some(CanonicalExemption::NeedsItsQuotes)
-    }
-
-    fn is_generated(self) -> bool {
-        let Self { path, files, .. } = self;
-
-        // Fast path: most files start with a name, and so have no header to parse.
-        let may_have_header =
-            files.text(path).is_some_and(|text| !text.starts_with(char::is_alphabetic));
-        may_have_header && files.get::<ParsedFile>(path).is_marked_as_generated()
     }
 
     /// Returns why the file isn't sorted, if that's due to its schema.

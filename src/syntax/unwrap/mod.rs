@@ -5,7 +5,9 @@ mod finder;
 mod readers;
 
 pub(crate) use finder::{Wrapper, WrapperRole, find_wrappers};
-pub(crate) use readers::{EVALUATED_ROOTS, RUNTIME_ROOTS, is_evidently_hcl2};
+pub(crate) use readers::{
+    EVALUATED_ROOTS, RUNTIME_ROOTS, has_waypoint_reference, is_evidently_hcl2,
+};
 
 use super::lexer::lex;
 use super::literal::{breaks_line, span_of, wrapped};

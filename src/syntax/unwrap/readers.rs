@@ -16,6 +16,18 @@ pub(crate) const EVALUATED_ROOTS: [&str; 2] = ["var", "local"];
 /// The roots that Nomad fills in at runtime. They also appear in parts of a job that don't look like Nomad.
 pub(crate) const RUNTIME_ROOTS: [&str; 3] = ["attr", "meta", "node"];
 
+/// Checks the `tokens` of a wrapper for `config.internal.NAME` or `config.env.NAME`. Waypoint stores such a reference as
+/// text, and only expands it at runtime if it's inside `${…}`.
+pub(crate) fn has_waypoint_reference(text: &str, tokens: &[Token]) -> bool {
+    tokens.array_windows().any(|[before, root, dot, table, step]| {
+        root.text(text) == "config"
+            && before.kind != TokenKind::Dot
+            && dot.kind == TokenKind::Dot
+            && matches!(table.text(text), "env" | "internal")
+            && matches!(step.kind, TokenKind::Dot | TokenKind::OpenBracket)
+    })
+}
+
 /// Checks whether a file has a reference or call outside quotes, which HCL 1 would reject, or a Nomad job. Unlike jobs,
 /// the configuration of Nomad's agent is HCL 1.
 pub(crate) fn is_evidently_hcl2(text: &str, tokens: &[Token], outline: &Outline) -> bool {

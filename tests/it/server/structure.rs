@@ -174,6 +174,30 @@ fn a_range_gets_the_canonical_form_of_its_file() {
 }
 
 #[test]
+fn a_range_keeps_what_the_rest_of_its_file_protects() {
+    for (rest, selected) in [
+        ("name = \"${stage}\"\n\n", "env {\n  src=data.url\n\n  dev = \"${lower(stage)}\"\n}\n"),
+        ("client {\n  enabled = true\n}\n\n", "plugin {\n  root=\"${OUT/conf/bak}\"\n}\n"),
+    ] {
+        let mut client = Client::new(&[]);
+        let text = format!("{rest}{selected}");
+        client.open("a.hcl", &text);
+        let params = json!({
+            "textDocument": client.document("a.hcl"),
+            "range": {
+                "start": {"line": rest.lines().count(), "character": 0},
+                "end": {"line": text.lines().count() - 1, "character": 1},
+            },
+            "options": {"tabSize": 2, "insertSpaces": true},
+        });
+
+        let edits = client.request("textDocument/rangeFormatting", params);
+        client.apply("a.hcl", &edits);
+        assert_eq!(client.texts["a.hcl"], format!("{rest}{}", selected.replacen('=', " = ", 1)));
+    }
+}
+
+#[test]
 fn a_range_keeps_the_wrappers_of_a_file_for_hcl_1() {
     let text = "client {\n  enabled = true\n}\n\nplugin exec {\n  root=\"${var.root}\"\n}\n";
     for (config, label) in [("", "exec"), ("fmt.canonical = true", "\"exec\"")] {

@@ -142,7 +142,11 @@ fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
             [_, b' ' | b'\t', ..] => before,
             _ => return false,
         };
-        has_ending_of_secret(before) && is_named_like_secret(name_at_end(before))
+
+        // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
+        let is_key =
+            || rest.starts_with('=') || !before.trim_suffix(name_at_end(before)).ends_with('=');
+        has_ending_of_secret(before) && is_named_like_secret(name_at_end(before)) && is_key()
     })
 }
 
@@ -166,6 +170,7 @@ fn assigned_credentials(
 ) -> Vec<Span> {
     let mut spans = Vec::new();
     let mut searched_end = 0;
+    let mut line_end = 0;
     for separator in assignments {
         if separator < searched_end {
             continue;
@@ -180,6 +185,12 @@ fn assigned_credentials(
             spans.extend(parts.map(|part| part.shifted(separator as u32 + 1)));
             continue;
         }
+
+        // JSON can have thousands of secrets on one line, so its end is only searched once.
+        if separator >= line_end {
+            line_end = separator + 1 + rest.lines().next().map_or(0, str::len);
+        }
+        let rest = &text[separator + 1..line_end];
 
         let value = if is_colon {
             value_after_colon(rest, || surroundings(separator))
@@ -210,23 +221,21 @@ fn starts_field(text: &str) -> bool {
         && (before.is_empty() || before.ends_with(['"', '?', '&', ';']) || before.ends_with("; "))
 }
 
-/// Returns the value at the start of `rest` in an environment variable, a query string, or a connection string.
+/// Returns the value that starts the `rest` of a line in an environment variable, a query string, or a connection string.
 fn field_value(rest: &str) -> Option<Span> {
     // A value can contain `;` and `&`, so only the next assignment ends it.
     static VALUE: LazyLock<Regex> = LazyLock::new(|| {
         let value = format!(r#"(?:{PLACEHOLDER}|\\.|[^"\n])*?"#);
-        let pattern = format!(r#"(?-u)^(?<value>{value})(?:[;&][\w. -]+=|;?(?:"|\r?\n|$))"#);
+        let pattern = format!(r#"(?-u)^(?<value>{value})(?:[;&][\w. -]+=|;?(?:"|$))"#);
         Regex::new(&pattern).expect("a valid pattern")
     });
 
-    // The time of a search grows with its whole input.
-    let line = rest.split_inclusive('\n').next().unwrap_or_default();
-    let is_filled_in = line.starts_with("$(") || line.starts_with('`');
-    VALUE.captures(line.as_bytes())?.name("value").filter(|_| !is_filled_in).map(span_of)
+    let is_filled_in = rest.starts_with("$(") || rest.starts_with('`');
+    VALUE.captures(rest.as_bytes())?.name("value").filter(|_| !is_filled_in).map(span_of)
 }
 
-/// Returns the value at the start of `rest` in a command, in a file of settings, or in commented-out code. It's a single
-/// word, unless it has quotes.
+/// Returns the value that starts the `rest` of a line in a command, a file of settings, or commented-out code. It's a
+/// single word, unless it has quotes.
 fn word_value(
     rest: &str,
     is_spaced: bool,
@@ -239,10 +248,7 @@ fn word_value(
         return None;
     }
 
-    let is_plain_setting = || {
-        let line = start.lines().next().unwrap_or_default().trim_end();
-        !line.contains([' ', '.', '(', '[', '{', '<', ','])
-    };
+    let is_plain_setting = || !start.trim_end().contains([' ', '.', '(', '[', '{', '<', ',']);
     let is_value = match surroundings() {
         Surroundings::Code => false,
         Surroundings::QuotedString if start.starts_with('"') => false,
@@ -257,7 +263,7 @@ fn word_value(
     first_word(rest).filter(|value| !KEYWORDS.contains(&&rest[value.range()]))
 }
 
-/// Returns the value at the start of `rest` in YAML or JSON. Without quotes, it's a single word that ends its entry.
+/// Returns the value that starts the `rest` of a line in YAML or JSON. Without quotes, it's one word that ends its entry.
 fn value_after_colon(rest: &str, surroundings: impl FnOnce() -> Surroundings) -> Option<Span> {
     let start = rest.trim_start_matches([' ', '\t']);
     let is_collection = start.starts_with(['[', '{']) && !start.starts_with("{{");
@@ -278,11 +284,11 @@ fn value_after_colon(rest: &str, surroundings: impl FnOnce() -> Surroundings) ->
     }
 
     // `token: see the wiki` is prose, unlike `{ token: abc, user: app }` and `curl -H 'token: abc' localhost`.
-    let next_word = after.trim_start_matches([' ', '\t']).split([' ', '\r', '\n']).next()?;
-    let is_whole_value = next_word.is_empty()
-        || next_word.starts_with(['"', '\\', '#', '}', ']', '*'])
+    let after = after.trim_ascii_start();
+    let is_whole_value = after.is_empty()
+        || after.starts_with(['"', '\\', '#', '}', ']', '*'])
         || word.ends_with('\'')
-        || (word.ends_with(',') && next_word.ends_with(':'));
+        || (word.ends_with(',') && after.split(' ').next().is_some_and(|key| key.ends_with(':')));
 
     let value = without_separators(rest, value);
     let has_text = |part: &Span| rest[part.range()].contains(char::is_alphanumeric);
@@ -358,7 +364,7 @@ fn first_word(rest: &str) -> Option<Span> {
     });
 
     // Only the group of one form takes part in a match.
-    let groups = VALUE.captures(rest.lines().next()?.as_bytes())?;
+    let groups = VALUE.captures(rest.as_bytes())?;
     groups.iter().skip(1).flatten().next().map(span_of)
 }
 
@@ -503,6 +509,7 @@ mod tests {
     fn other_colons_are_not() {
         for text in [
             "arn:aws:secretsmanager:eu-west-1:1:secret:db",
+            "checkov:skip=CKV_SECRET_6: \"only a name\"",
             "The token: ask the platform team",
             "Invalid token: ${var.token}.",
             "token: ${{ secrets.TOKEN }}",

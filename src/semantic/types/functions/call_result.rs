@@ -22,6 +22,7 @@ use crate::semantic::types::infer::operators::with_operand_marks;
 use crate::semantic::types::scope::Certainty;
 use crate::semantic::types::value::marks::Marks;
 use crate::semantic::types::value::{CollectionKind, Type};
+use crate::syntax::parse::builtin_call;
 use hcl_edit::expr::FuncCall;
 
 impl Inference<'_> {
@@ -62,7 +63,13 @@ impl Inference<'_> {
             }
             Err(failure) => return self.fail_call(signature, call, arguments, &failure),
         };
-        mark_result(with_guarantee(result, signature), signature, arguments)
+
+        let result = with_guarantee(result, signature);
+        if decodes_shown_file(signature, call, arguments) {
+            let text = arguments[0].clone().unmarked(Marks::HIDDEN);
+            return mark_result(result, signature, &[text]);
+        }
+        mark_result(result, signature, arguments)
     }
 
     /// Spends steps for compiling a pattern or decoding a text, which takes more work than the size
@@ -211,6 +218,14 @@ fn with_guarantee(result: Type, signature: &FunctionSignature) -> Type {
     } else {
         result
     }
+}
+
+/// Checks for `yamldecode(file(…))` with `--show-files`. A line like `password: …` hides the file's whole text, but in the
+/// decoded value, it only has to hide that field.
+fn decodes_shown_file(signature: &FunctionSignature, call: &FuncCall, arguments: &[Type]) -> bool {
+    matches!(arguments, [text] if text.marks() & Marks::ORIGIN == Marks::HIDDEN)
+        && matches!(signature.rule_name, "jsondecode" | "yamldecode")
+        && call.args.get(0).is_some_and(|text| builtin_call(text, "file").is_some())
 }
 
 /// Adds the marks that the result of a call gets from its arguments.

@@ -215,7 +215,7 @@ impl Type {
         Self::number(Number::from(value as u64))
     }
 
-    /// Returns a constant string, normalized to Unicode NFC. It's hidden if it has a URL with credentials.
+    /// Returns a constant string, normalized to Unicode NFC. It's hidden if it has credentials, as a URL can.
     pub(crate) fn string(value: impl Into<SmolStr>) -> Self {
         let mut value: SmolStr = value.into();
         if !value.is_ascii() && may_not_be_normalized(&value) {

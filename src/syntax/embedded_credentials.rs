@@ -30,8 +30,8 @@ const MIN_TOKEN_LENGTH: usize = 20;
 /// The schemes of Azure's storage, which has a container's name where other URLs have the user.
 const SCHEMES_WITHOUT_USER: [&[u8]; 4] = [b"abfs", b"abfss", b"wasb", b"wasbs"];
 
-/// The parts that something fills in later: `${var.a}`, `${{ secrets.A }}`, `{{ .a }}`, `$A`, `$(A)`, `<a>`, the verbs of `format`, and the gaps in a
-/// partly known string.
+/// The parts that something fills in later: `${var.a}`, `${{ secrets.A }}`, `{{ .a }}`, `$A`, `$(A)`, `<a>`, the verbs of
+/// `format`, and the gaps in a partly known string.
 const PLACEHOLDER: &str = r"\${0,2}\{\{[^}\n]*\}\}|\$?\$\{[^}\n]*\}|\$[A-Z_]+\b|\$\(\w+\)|<[\w-]+>|%(?:\[\d+\])?[sv]|[\x00-\x08]";
 
 /// The values that are settings, even under a secret's name.

@@ -117,6 +117,7 @@ fn is_never_committed(path: &str) -> bool {
     [".git/", ".own-ignore", ".terraform/", ".terragrunt-cache/"]
         .iter()
         .any(|part| path.contains(part))
+        || path.ends_with("/.git")
 }
 
 fn passes(dir: &TestDir, args: &[&str]) -> bool {

@@ -101,7 +101,6 @@ pub(crate) use settings::FileSettings;
 pub(crate) use terraform::copied_files::CopiedFileHint;
 
 use crate::db::{Storage, Workspace, parent};
-use crate::diagnostic::omission::SkipCause;
 use affected::ChangeIndex;
 use diagnostics::baseline::Baselines;
 use discovery::RunScope;
@@ -276,16 +275,8 @@ impl Project {
     pub(crate) fn why_empty(&self) -> impl Iterator<Item = UncheckedReason> {
         let has_ignored_files =
             !self.scope.options.no_ignore && self.scope.has_ignored_files(&self.workspace);
-        let reasons = [
-            self.files.has_excluded_paths.then_some(UncheckedReason::Excluded),
-            self.files.has_disabled_language.then_some(UncheckedReason::DisabledLanguage),
-            self.files
-                .has_foreign_legacy_file
-                .then_some(UncheckedReason::Skipped(SkipCause::NotRootform)),
-            self.files.has_worktree.then_some(UncheckedReason::Worktree),
-            has_ignored_files.then_some(UncheckedReason::Ignored),
-        ];
-        reasons.into_iter().flatten()
+        let reasons = self.files.skip_reasons.iter().copied();
+        reasons.chain(has_ignored_files.then_some(UncheckedReason::Ignored))
     }
 
     #[cfg(test)]

@@ -3,7 +3,7 @@
 use thiserror::Error;
 
 /// Reason why a file is skipped. Its text continues a sentence whose subject is the file.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Error)]
 pub(crate) enum SkipCause {
     /// It is valid HCL 1.
     #[error("looks like HCL 1, because line {line} is not valid HCL 2")]

@@ -4,11 +4,13 @@
 
 use super::error::Problem;
 use super::hidden::HiddenPath;
+use super::left_out::UncheckedReason;
 use super::search::FileSearch;
 use crate::config::{Config, ConfigFinder};
 use crate::db::IgnoreSettings;
 use crate::source::Source;
 use crate::source::file_types::{FileType, Language, is_backend_file, needs_content};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -64,18 +66,12 @@ pub(crate) struct Discovered {
     pub(crate) files: Vec<FileEntry>,
     /// The problems, in the same order.
     pub(crate) problems: Vec<Problem>,
-    /// Whether `exclude` matched anything.
-    pub(crate) excluded: bool,
     /// The paths that were left out because they lead to one of the discovered files, as through a symlink.
     pub(crate) duplicates: Vec<FileEntry>,
     /// The hidden HCL files, and hidden directories with HCL files, that were skipped, in order.
     pub(crate) hidden: Vec<HiddenPath>,
-    /// Whether `languages` made the search skip a file.
-    pub(crate) has_disabled_language: bool,
-    /// Whether a `*.rf` file was skipped because it has no Rootform block.
-    pub(crate) has_foreign_legacy_file: bool,
-    /// Whether the search has skipped a linked worktree.
-    pub(crate) has_worktree: bool,
+    /// Why other files were skipped, as far as that can explain an empty result.
+    pub(crate) skip_reasons: BTreeSet<UncheckedReason>,
 }
 
 impl Discovered {

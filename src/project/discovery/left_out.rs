@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use thiserror::Error;
 
 /// Reason why a run on a directory does not check one of its files.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Error)]
 pub(crate) enum UncheckedReason {
     #[error("`exclude` matches it or one of its directories")]
     Excluded,

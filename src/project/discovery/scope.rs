@@ -2,8 +2,10 @@
 
 use super::discover::{self, Discovered, FileEntry, LeavesOut, SearchBounds, discover};
 use super::error::{Problem, ProblemKind};
+use super::left_out::UncheckedReason;
 use super::unrelated::{has_other_format, is_foreign_json};
 use crate::db::{EntryKind, Storage, Workspace, parent};
+use crate::diagnostic::omission::SkipCause;
 use crate::project::Overrides;
 use crate::source::file_types::FileType;
 use crate::source::path::strip_directory;
@@ -187,9 +189,11 @@ impl RunScope {
                 && has_other_format(entry, workspace);
             !is_other_format && !is_foreign_json(entry, self, workspace)
         };
-        let unwanted = discovered.files.extract_if(.., |entry| !is_wanted(entry));
-        let is_legacy_file = |entry: &FileEntry| entry.file_type == FileType::LEGACY_ROOTFORM;
-        discovered.has_foreign_legacy_file = unwanted.filter(is_legacy_file).count() > 0;
+        for entry in discovered.files.extract_if(.., |entry| !is_wanted(entry)) {
+            if entry.file_type == FileType::LEGACY_ROOTFORM {
+                discovered.skip_reasons.insert(UncheckedReason::Skipped(SkipCause::NotRootform));
+            }
+        }
         discovered.duplicates.retain(is_wanted);
 
         discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));

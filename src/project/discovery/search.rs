@@ -94,21 +94,13 @@ impl<'a> FileSearch<'a> {
         hidden.sort();
         hidden.dedup();
 
-        let is_disabled = |reason: &UncheckedReason| *reason == UncheckedReason::DisabledLanguage;
-        let excluded = walked.excluded || !left_out.iter().all(is_disabled);
-        let has_disabled_language =
-            walked.has_disabled_language || left_out.iter().any(is_disabled);
+        let mut skip_reasons = walked.skip_reasons;
+        skip_reasons.extend(left_out.into_iter().map(|reason| match reason {
+            UncheckedReason::DisabledLanguage => reason,
+            _ => UncheckedReason::Excluded,
+        }));
 
-        Discovered {
-            files,
-            problems,
-            excluded,
-            duplicates,
-            hidden,
-            has_disabled_language,
-            has_foreign_legacy_file: false,
-            has_worktree: walked.has_worktree,
-        }
+        Discovered { files, problems, duplicates, hidden, skip_reasons }
     }
 
     /// Records a path as a root or a named file. `path` is the [cleaned](clean_path) form of `given`.

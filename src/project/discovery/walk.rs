@@ -9,7 +9,7 @@ use super::error::{Problem, ProblemKind};
 use super::go_vendor::is_skipped_vendor_directory;
 use super::hidden::{HiddenPath, find_hidden_path, is_cache, is_hidden_source};
 use super::ignore_files::IgnoreFiles;
-use super::left_out::PathFilter;
+use super::left_out::{PathFilter, UncheckedReason};
 use super::symlinks::{DirectoryLinks, SymlinkedFile};
 use super::visited_directory::VisitedDirectory;
 use crate::config::Config;
@@ -19,7 +19,7 @@ use crate::source::is_linked_worktree;
 use crate::source::path::{file_name, is_hidden, strip_directory};
 use crate::sync;
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
@@ -58,12 +58,8 @@ pub(super) struct WalkResult {
     pub(super) outside: Vec<OutsideFile>,
     /// The hidden sources, and the hidden directories with sources. A directory can occur several times.
     pub(super) hidden: Vec<HiddenPath>,
-    /// Whether the configuration excluded anything.
-    pub(super) excluded: bool,
-    /// Whether there is a file in a language that the configuration doesn't select.
-    pub(super) has_disabled_language: bool,
-    /// Whether a linked worktree was skipped.
-    pub(super) has_worktree: bool,
+    /// Why other files were skipped.
+    pub(super) skip_reasons: BTreeSet<UncheckedReason>,
 }
 
 impl WalkResult {
@@ -72,9 +68,7 @@ impl WalkResult {
         self.problems.extend(other.problems);
         self.outside.extend(other.outside);
         self.hidden.extend(other.hidden);
-        self.excluded |= other.excluded;
-        self.has_disabled_language |= other.has_disabled_language;
-        self.has_worktree |= other.has_worktree;
+        self.skip_reasons.extend(other.skip_reasons);
     }
 }
 
@@ -225,14 +219,14 @@ impl WalkThread<'_, '_> {
         }
         // Its files are those of another branch, so they aren't missed in a hidden directory either.
         if uses_exclude && kind.is_dir() && is_linked_worktree(entry.path()) {
-            self.result.has_worktree = true;
+            self.result.skip_reasons.insert(UncheckedReason::Worktree);
             return WalkState::Skip;
         }
         if self.directory_of(root, entry.path()).skipped_as.is_some() {
             return self.visit_in_hidden_directory(root, entry, name);
         }
         if uses_exclude && self.directory_of(root, entry.path()).excludes(name) {
-            self.result.excluded |= !is_hidden;
+            self.result.skip_reasons.extend((!is_hidden).then_some(UncheckedReason::Excluded));
             return WalkState::Skip;
         }
 
@@ -321,8 +315,8 @@ impl WalkThread<'_, '_> {
             return Some(FileType::of(path));
         }
 
-        if directory.config.settings.languages.is_some() {
-            self.result.has_disabled_language |= FileType::recognize(path).is_some();
+        if directory.config.settings.languages.is_some() && FileType::recognize(path).is_some() {
+            self.result.skip_reasons.insert(UncheckedReason::DisabledLanguage);
         }
         None
     }
@@ -341,7 +335,7 @@ impl WalkThread<'_, '_> {
                 return self.add_outside_file(root, entry, path, symlinked);
             }
             Some(symlinked) if self.is_left_out(root, &symlinked.target) => {
-                self.result.excluded = true;
+                self.result.skip_reasons.insert(UncheckedReason::Excluded);
                 return;
             }
             Some(symlinked) => Some(symlinked.target),

@@ -28,16 +28,8 @@ impl FileDiscovery<'_> {
     pub(crate) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
 
-        let Discovered {
-            mut files,
-            mut problems,
-            excluded,
-            duplicates,
-            hidden,
-            has_disabled_language,
-            has_foreign_legacy_file,
-            has_worktree,
-        } = self.scope.discover(&self.scope.paths, self.workspace);
+        let Discovered { mut files, mut problems, duplicates, hidden, skip_reasons } =
+            self.scope.discover(&self.scope.paths, self.workspace);
 
         // Opening a file in an editor doesn't override `exclude` the way naming it on the command line does.
         // `Project::open_file` decides whether to add it.
@@ -64,10 +56,7 @@ impl FileDiscovery<'_> {
         self.files.problems = problems;
         self.files.root_problems = Vec::new();
         self.files.hidden_paths = hidden;
-        self.files.has_excluded_paths = excluded;
-        self.files.has_disabled_language = has_disabled_language;
-        self.files.has_foreign_legacy_file = has_foreign_legacy_file;
-        self.files.has_worktree = has_worktree;
+        self.files.skip_reasons = skip_reasons;
     }
 
     /// Adds a file, unless it is already part of the project.

@@ -3,6 +3,7 @@
 use super::{CheckState, FilePurpose, ProjectFile};
 use crate::config::FmtStyle;
 use crate::db::{RequestedFile, Workspace};
+use crate::project::discovery::UncheckedReason;
 use crate::project::discovery::discover::FileEntry;
 use crate::project::discovery::error::Problem;
 use crate::project::discovery::hidden::HiddenPath;
@@ -37,14 +38,8 @@ pub(crate) struct FileList {
     pub(crate) root_problems: Vec<Problem>,
     /// The hidden HCL files, and hidden directories with HCL files, that the search has skipped.
     pub(crate) hidden_paths: Vec<HiddenPath>,
-    /// Whether `exclude` made the search skip anything.
-    pub(crate) has_excluded_paths: bool,
-    /// Whether `languages` did.
-    pub(crate) has_disabled_language: bool,
-    /// Whether it skipped a `*.rf` file without a Rootform block.
-    pub(crate) has_foreign_legacy_file: bool,
-    /// Whether the search has skipped a linked worktree.
-    pub(crate) has_worktree: bool,
+    /// Why the search has skipped other files.
+    pub(crate) skip_reasons: BTreeSet<UncheckedReason>,
 }
 
 impl Deref for FileList {

@@ -118,51 +118,67 @@ pub(crate) struct FixPart<'d> {
     is_exclusive: bool,
 }
 
-impl FixPart<'_> {
-    /// Checks whether two parts in the same file cannot be applied together.
-    fn conflicts_with(&self, other: &Self) -> bool {
-        if !self.extent.touches(other.extent) {
-            return false;
-        }
-        if self.lint != other.lint || self.is_exclusive || other.is_exclusive {
-            return true;
-        }
-
-        // Fixes of the same lint may enclose each other, as long as their edits do not touch.
-        self.edits.iter().any(|edit| other.has_edit_touching(edit.span))
-    }
-
-    fn has_edit_touching(&self, span: Span) -> bool {
-        self.edits.iter().any(|edit| edit.span.touches(span))
-    }
-}
-
-/// The parts of the fixes that were chosen so far.
+/// The parts of the fixes that were chosen so far, by file and lint.
 #[derive(Default)]
-struct ChosenParts<'d>(BTreeMap<PartKey, FixPart<'d>>);
+struct ChosenParts(BTreeMap<usize, BTreeMap<&'static str, TakenText>>);
 
-/// The order of [`ChosenParts`], in which a search can skip all parts that end too early.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct PartKey {
-    file: usize,
-    end: u32,
-    /// A number that only keeps parts with the same end apart.
-    serial: usize,
+/// The text that the chosen fixes of one lint take up in one file.
+#[derive(Default)]
+struct TakenText {
+    extents: SpanSet,
+    /// The extents of the exclusive parts.
+    reserved: SpanSet,
+    edits: SpanSet,
 }
 
-impl<'d> ChosenParts<'d> {
-    fn add(&mut self, parts: &[FixPart<'d>]) {
+impl ChosenParts {
+    fn add(&mut self, parts: &[FixPart<'_>]) {
         for part in parts {
-            let key = PartKey { file: part.file, end: part.extent.end, serial: self.0.len() };
-            self.0.insert(key, *part);
+            let taken = self.0.entry(part.file).or_default().entry(part.lint).or_default();
+            taken.extents.insert(part.extent);
+            if part.is_exclusive {
+                taken.reserved.insert(part.extent);
+            }
+            for edit in part.edits {
+                taken.edits.insert(edit.span);
+            }
         }
     }
 
-    fn conflict_with(&self, part: &FixPart<'d>) -> bool {
-        let start_of_part = PartKey { file: part.file, end: part.extent.start, serial: 0 };
-        let next_file = PartKey { file: part.file + 1, end: 0, serial: 0 };
+    fn conflict_with(&self, part: &FixPart<'_>) -> bool {
+        self.0.get(&part.file).into_iter().flatten().any(|(&lint, taken)| {
+            if lint != part.lint || part.is_exclusive {
+                return taken.extents.touches(part.extent);
+            }
 
-        self.0.range(start_of_part..next_file).any(|(_, chosen)| part.conflicts_with(chosen))
+            // Fixes of the same lint may enclose each other, as long as their edits do not touch.
+            taken.reserved.touches(part.extent)
+                || part.edits.iter().any(|edit| taken.edits.touches(edit.span))
+        })
+    }
+}
+
+/// Spans that don't touch each other, as their starts by their ends. Thousands of fixes can enclose each other, so a
+/// search must not visit them all.
+#[derive(Default)]
+struct SpanSet(BTreeMap<u32, u32>);
+
+impl SpanSet {
+    fn insert(&mut self, mut span: Span) {
+        while let Some(touching) = self.first_touching(span) {
+            self.0.remove(&touching.end);
+            span = Span { start: span.start.min(touching.start), end: span.end.max(touching.end) };
+        }
+        self.0.insert(span.end, span.start);
+    }
+
+    fn touches(&self, span: Span) -> bool {
+        self.first_touching(span).is_some()
+    }
+
+    fn first_touching(&self, span: Span) -> Option<Span> {
+        let (&end, &start) = self.0.range(span.start..).next()?;
+        Some(Span { start, end }).filter(|next| next.touches(span))
     }
 }
 

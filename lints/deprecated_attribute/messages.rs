@@ -24,14 +24,13 @@ pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
     Fix::risky(format!("rename it to `{name}`"), [edit])
 }
 
-/// Like [`replacement`], for a rename that a schema declares. It's safe unless there is a `doubt`.
-pub(crate) fn declared_rename(name: &str, edit: Edit, doubt: Option<UnsafeReason>) -> Fix {
+/// Like [`replacement`], for a rename that a user's schema calls for. It's safe unless there is a `doubt`.
+pub(crate) fn schema_rename(name: &str, edit: Edit, doubt: Option<UnsafeReason>) -> Fix {
     let mut fix = Fix { safety: Safety::Safe, ..replacement(name, edit) };
-    match doubt {
-        Some(reason) => fix.mark_unsafe(reason),
-        None => fix.purpose = FixPurpose::DeclaredRename,
+    if let Some(reason) = doubt {
+        fix.mark_unsafe(reason);
     }
-    fix
+    fix.with_purpose(FixPurpose::SchemaRename).suggesting(name)
 }
 
 /// Returns a message such as "block `a` is deprecated: TEXT", which keeps the line breaks of `text`.

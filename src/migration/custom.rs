@@ -25,10 +25,13 @@ use crate::languages::lint_files::custom::BlockSchema;
 use crate::languages::lint_files::migrations::Migration;
 use crate::languages::terraform::pass::{ModuleContext, is_written_by_hand};
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::schema::{BodyId, Schema};
 use crate::source::file_types::Language;
 use crate::span::Span;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::{Document, ItemNames, Node};
+use crate::syntax::hcl1;
 use foldhash::HashSet;
+use std::cell::LazyCell;
 use std::sync::Arc;
 
 /// Returns the diagnostics of one lint for the custom migrations in a Terraform module. Their fixes are added
@@ -61,25 +64,22 @@ pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<MigrationMa
     matches
 }
 
-/// Adds the diagnostics for a file in another language than Terraform to its report, with their fixes.
+/// Adds the diagnostics for a file in another language than Terraform to its report, with their fixes. `grammar` is that of
+/// its language, and `own_schema` the one that a user has given it.
 pub(crate) fn check_file(
     migrations: &[Arc<Migration>],
     language: Language,
     document: Document<'_>,
-    schema: BlockSchema<'_>,
+    grammar: Option<(&Schema, BodyId)>,
+    own_schema: Option<(&Schema, BodyId)>,
     report: &mut FileReport,
 ) {
     let migrations = for_language(migrations, language);
     let finder = MatchFinder::new(&migrations, None, MatchedSettings::Written);
-    let in_blocks = finder.search_document(document, schema);
-    let at_top_level =
-        migrations.iter().filter(|it| it.is_for_top_level()).flat_map(|&migration| {
-            let settings = migration.from.iter();
-            settings.map(move |name| {
-                (migration, BlockSetting::new(SettingParent::File(document), name))
-            })
-        });
-    let matches = at_top_level.chain(in_blocks.into_iter().map(|it| (it.migration, it.setting)));
+    let in_blocks = finder.search_document(document, BlockSchema::of(grammar));
+    let at_top_level = top_level_matches(&migrations, document, grammar, own_schema);
+    let in_blocks = in_blocks.into_iter().map(|it| (it.migration, it.setting));
+    let matches = at_top_level.into_iter().chain(in_blocks);
 
     let can_rewrite = is_written_by_hand(document);
     let mut seen = HashSet::default();
@@ -94,11 +94,65 @@ pub(crate) fn check_file(
         deprecations.extend(deprecations_with_fix(migration, &setting, &fix));
     }
 
-    // If a schema deprecates the same name, the diagnostic of the migration replaces its diagnostic.
-    let reported: HashSet<_> =
-        deprecations.iter().map(|diagnostic| (diagnostic.lint, diagnostic.span)).collect();
-    report.diagnostics.retain(|diagnostic| !reported.contains(&(diagnostic.lint, diagnostic.span)));
+    remove_repeated(&deprecations, document, own_schema.or(grammar), report);
     report.diagnostics.extend(deprecations);
+}
+
+/// Returns the settings at the top level of a file that migrations replace. Any format can have an item with such a name,
+/// so a migration leaves a file alone if that seems to be for another program.
+fn top_level_matches<'a>(
+    migrations: &[&'a Migration],
+    document: Document<'a>,
+    grammar: Option<(&Schema, BodyId)>,
+    own_schema: Option<(&Schema, BodyId)>,
+) -> Vec<(&'a Migration, BlockSetting<'a>)> {
+    let is_for_known_program = LazyCell::new(|| hcl1::is_for_known_program(document.text()));
+
+    let mut matches = Vec::new();
+    for &migration in migrations.iter().filter(|it| it.is_for_top_level()) {
+        // A migration that lists the file's language is meant for that grammar.
+        let is_for_grammar = grammar.is_some() && migration.languages.is_some();
+        let schema = own_schema.or(grammar.filter(|_| !is_for_grammar));
+
+        for name in &migration.from {
+            let setting = BlockSetting::new(SettingParent::File(document), name);
+            if !setting.items.is_empty()
+                && !schema.is_some_and(|(schema, root)| schema.declares_as_current(root, name))
+                && (is_for_grammar || !*is_for_known_program)
+            {
+                matches.push((migration, setting));
+            }
+        }
+    }
+    matches
+}
+
+/// Removes the deprecations of a `schema` from a report, if migrations have `deprecations` for the same items.
+fn remove_repeated(
+    deprecations: &[Diagnostic],
+    document: Document<'_>,
+    schema: Option<(&Schema, BodyId)>,
+    report: &mut FileReport,
+) {
+    if deprecations.is_empty() {
+        return;
+    }
+
+    let reported: HashSet<u32> = deprecations.iter().map(|it| it.span.start).collect();
+    let mut items = ItemNames::new(Some(document));
+    let mut start_of_name = |span: Span| {
+        let Some((schema, root)) = schema.filter(|_| document.is_json()) else { return span.start };
+
+        // In JSON, a schema reports a name with its quotes, and a block at its last label.
+        let spans = items.around(span.start);
+        let names: Vec<&str> = spans.iter().map(|name| &document.text()[name.range()]).collect();
+        spans.get(schema.innermost_item(root, &names)).unwrap_or(&span).start
+    };
+
+    report.diagnostics.retain(|diagnostic| {
+        ![deprecated_attribute::NAME, deprecated_block::NAME].contains(&diagnostic.lint)
+            || !reported.contains(&start_of_name(diagnostic.span))
+    });
 }
 
 fn for_language(migrations: &[Arc<Migration>], language: Language) -> Vec<&Migration> {

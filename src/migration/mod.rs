@@ -28,4 +28,4 @@ pub(crate) use matching::{MigrationMatch, matches_in_sources, migration_matches}
 pub(crate) use terraform::{is_fixable_block, new_demands, offer_fixes};
 
 /// Maximum number of diagnostics that get a copy of the same fix.
-const MAX_FIX_COPIES: usize = 100;
+pub(crate) const MAX_FIX_COPIES: usize = 100;

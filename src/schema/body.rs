@@ -1,6 +1,8 @@
 //! The schema of a single body, and the attributes and blocks that it declares.
 
-use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
+use super::rules::{
+    AttributeRules, BlockRules, BodySource, DeclaredReplacement, Group, Located, Origin, Variant,
+};
 use super::tool_deprecation::ToolDeprecation;
 use super::{BodyId, Name};
 use crate::schema::tolerance::Tolerances;
@@ -9,7 +11,6 @@ use crate::syntax::escape::in_quotes;
 use crate::text::find_word;
 use foldhash::HashMap;
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 /// Maximum number of items that are searched linearly, without an index.
 const MAX_UNINDEXED_ITEMS: usize = 10;
@@ -31,8 +32,6 @@ pub(crate) struct Body {
     pub(crate) tool_deprecations: Vec<ToolDeprecation>,
     /// Only built-in schemas have any.
     pub(crate) tolerances: Tolerances,
-    /// The `replaced_by` of deprecated attributes, by their names. Only the schemas of users have any.
-    pub(crate) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Positions of the items by name. Only filled if there are more than [`MAX_UNINDEXED_ITEMS`].
     pub(crate) index: ItemsByName,
 }
@@ -136,14 +135,6 @@ pub(crate) enum Value {
     OneOrList(Box<Value>),
 }
 
-/// What `replaced_by` says about a deprecated attribute.
-#[derive(Clone, Debug)]
-pub(crate) struct DeclaredReplacement {
-    pub(crate) name: String,
-    /// The settings `converted_to` and `moves_with` with their values. A rename is only enough without them.
-    pub(crate) further_changes: Vec<(&'static str, String)>,
-}
-
 /// Adds the name of a `replacement` to a deprecation `message` that lacks it.
 pub(super) fn with_replacement<'m>(message: &'m str, replacement: Option<&str>) -> Cow<'m, str> {
     let Some(name) = replacement else { return message.into() };
@@ -218,7 +209,7 @@ impl Body {
     }
 
     #[inline]
-    pub(super) fn find(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
+    pub(crate) fn find(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
         Some(&self.items[self.position(kind, name)?])
     }
 
@@ -277,6 +268,40 @@ impl Item {
         }
     }
 
+    /// Returns the name of its replacement if it's an [alias](super::aliases), and otherwise its own.
+    pub(crate) fn current_name(&self) -> &str {
+        match self {
+            Self::Attribute(attribute) => attribute.current_name(),
+            Self::Block(block) => block.current_name(),
+        }
+    }
+
+    /// Returns the location of the declaration.
+    pub(crate) fn origin(&self) -> Option<Origin> {
+        match self {
+            Self::Attribute(attribute) => attribute.origin(),
+            Self::Block(block) => block.origin(),
+        }
+    }
+
+    pub(crate) fn is_deprecated(&self) -> bool {
+        match self {
+            Self::Attribute(attribute) => attribute.deprecation().is_some(),
+            Self::Block(block) => block.deprecation().is_some(),
+        }
+    }
+
+    /// Returns the name in its `replaced_by`, if it's deprecated and only has to be renamed.
+    pub(super) fn declared_rename(&self) -> Option<&str> {
+        let name = match self {
+            Self::Attribute(attribute) => {
+                &attribute.replacement().filter(|it| it.further_changes.is_empty())?.name
+            }
+            Self::Block(block) => block.replacement()?,
+        };
+        self.is_deprecated().then_some(name)
+    }
+
     /// Checks whether the item has this kind and this name.
     #[inline]
     pub(crate) fn is(&self, kind: SchemaItemKind, name: &str) -> bool {
@@ -287,7 +312,7 @@ impl Item {
         if let Self::Attribute(attribute) = self { Some(attribute) } else { None }
     }
 
-    pub(super) fn as_block(&self) -> Option<&Block> {
+    pub(crate) fn as_block(&self) -> Option<&Block> {
         if let Self::Block(block) = self { Some(block) } else { None }
     }
 }
@@ -333,6 +358,20 @@ impl Attribute {
     /// Returns the message of `deprecated`, if the attribute is deprecated.
     pub(super) fn deprecation(&self) -> Option<&Located<String>> {
         self.rules.as_ref()?.deprecated.as_ref()
+    }
+
+    pub(super) fn replacement(&self) -> Option<&DeclaredReplacement> {
+        self.rules.as_ref()?.replacement.as_ref()
+    }
+
+    /// Returns the current name, if the attribute is an [alias](super::aliases).
+    #[inline]
+    pub(super) fn alias_of(&self) -> Option<&str> {
+        self.rules.as_ref()?.alias_of.as_deref()
+    }
+
+    pub(super) fn current_name(&self) -> &str {
+        self.alias_of().unwrap_or(&self.name)
     }
 
     pub(super) fn is_sensitive(&self) -> bool {
@@ -398,6 +437,30 @@ impl Block {
         Some(&self.rules.as_ref()?.replacement.as_ref()?.value)
     }
 
+    /// Returns the current type, if this one is an [alias](super::aliases).
+    #[inline]
+    pub(super) fn alias_of(&self) -> Option<&str> {
+        self.rules.as_ref()?.alias_of.as_deref()
+    }
+
+    pub(crate) fn current_name(&self) -> &str {
+        self.alias_of().unwrap_or(&self.block_type)
+    }
+
+    pub(super) fn body_source(&self) -> BodySource {
+        self.rules.as_ref().map_or_default(|rules| rules.body_source)
+    }
+
+    /// Checks whether it's an alias that uses the body of its replacement.
+    pub(crate) fn inherits_body(&self) -> bool {
+        self.body_source() == BodySource::Inherited
+    }
+
+    /// Returns the setting `unique_labels`, if it's enabled.
+    pub(super) fn unique_labels(&self) -> Option<&Located<()>> {
+        self.rules.as_ref()?.unique_labels.as_ref()
+    }
+
     /// Returns the message of `deprecated`, if the block type is deprecated.
     pub(super) fn deprecation(&self) -> Option<&Located<String>> {
         self.rules.as_ref()?.deprecated.as_ref()
@@ -405,6 +468,14 @@ impl Block {
 }
 
 impl Labels {
+    /// Returns the number of labels that every block has.
+    pub(crate) const fn required(self) -> usize {
+        match self {
+            Self::Exactly(count) => count,
+            Self::Optional => 0,
+        }
+    }
+
     pub(super) fn accepts(self, count: usize) -> bool {
         match self {
             Self::Exactly(expected) => count == expected,

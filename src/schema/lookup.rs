@@ -1,6 +1,8 @@
 //! What a schema declares for a body, for editors and the formatter.
 
 use super::{Block, Body, BodyId, Item, Schema, SchemaItemKind};
+use foldhash::HashSet;
+use std::borrow::Cow;
 use std::iter;
 
 impl Schema {
@@ -14,6 +16,41 @@ impl Schema {
             }
         }
         items
+    }
+
+    /// Returns a body with the items of all its variants, however deeply those are nested.
+    pub(crate) fn merged_body(&self, id: BodyId) -> Cow<'_, Body> {
+        let body = self.body(id);
+        if body.variants.is_empty() {
+            return Cow::Borrowed(body);
+        }
+
+        // A variant's declaration takes precedence, since only there can an alias have its replacement.
+        let mut merged = Body { open: body.open, ..Body::default() };
+        let variants: Vec<_> = body.variants.iter().map(|it| self.merged_body(it.body)).collect();
+        let mut seen = HashSet::default();
+        let items = variants.iter().flat_map(|variant| &variant.items);
+        merged.items = items.filter(|item| seen.insert(item.key())).cloned().collect();
+        merged.rebuild_index();
+        Cow::Owned(merged)
+    }
+
+    /// Checks whether a body or one of its variants has an item with this name that isn't deprecated.
+    pub(crate) fn declares_as_current(&self, body: BodyId, name: &str) -> bool {
+        let body = self.merged_body(body);
+        body.items.iter().any(|item| item.name() == name && !item.is_deprecated())
+    }
+
+    /// Returns the position of the innermost item's name among the `names` and labels that lead to it from `root`.
+    pub(crate) fn innermost_item(&self, root: BodyId, names: &[&str]) -> usize {
+        let (mut body, mut position) = (root, 0);
+        while let Some(block) = names.get(position).and_then(|it| self.declared_block(body, it))
+            && let next = position + 1 + block.labels.required()
+            && next < names.len()
+        {
+            (body, position) = (block.body, next);
+        }
+        position
     }
 
     /// Returns the innermost of nested blocks, whose types are given from the outside to the

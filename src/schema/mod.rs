@@ -5,7 +5,7 @@
 //! ([`crate::languages::rootform::grammar`]); schema documents are converted to a [`Schema`] when they are
 //! loaded. Bodies refer to each other by index, so that a body can contain itself.
 
-pub(crate) mod block_references;
+pub(crate) mod aliases;
 mod body;
 pub(crate) mod built_in;
 pub(crate) mod bundle;
@@ -20,6 +20,7 @@ mod lookup;
 pub(crate) mod match_body;
 pub(crate) mod meta_schema;
 pub(crate) mod misspellings;
+mod name_words;
 pub(crate) mod recover;
 pub(crate) mod rules;
 mod tolerance;
@@ -31,6 +32,7 @@ pub(crate) use body::{Attribute, Block, Body, Item, Labels, Value};
 pub(crate) use body::{ExampleSyntax, SchemaItemKind};
 
 use crate::diagnostic::{Diagnostic, RelatedFile};
+use aliases::RenamedNames;
 use foldhash::HashSet;
 use rules::Origin;
 use std::borrow::Cow;
@@ -58,6 +60,8 @@ struct SchemaIndex {
     blocks: Vec<ItemPosition>,
     /// One attribute for each name that is sensitive in at least one body.
     secrets: Vec<ItemPosition>,
+    /// Computed on first use, which few runs get to.
+    renamed_names: OnceLock<RenamedNames>,
 }
 
 /// Position of an item in a [`Schema`].
@@ -113,6 +117,10 @@ impl Schema {
         self.secrets().map(|attribute| attribute.name.as_ref()).collect()
     }
 
+    pub(crate) fn renamed_names(&self) -> &RenamedNames {
+        self.index().renamed_names.get_or_init(|| RenamedNames::new(&self.bodies))
+    }
+
     /// Returns `diagnostic` with a reference to the schema rule that it is about. `label` says what
     /// the rule is, such as "limit defined here".
     #[must_use]
@@ -127,7 +135,7 @@ impl Schema {
         diagnostic.related_in(Arc::clone(file), rule.span, label)
     }
 
-    /// Returns the types of the blocks that declare an item, apart from the `excluded` body.
+    /// Returns the types of the blocks that declare an item, apart from aliases and the `excluded` body.
     fn parents_of_item(&self, kind: SchemaItemKind, name: &str, excluded: &Body) -> Vec<&str> {
         let mut parent_types = Vec::new();
         let mut excluded_types = Vec::new();
@@ -136,7 +144,10 @@ impl Schema {
             let block_type = parent.block_type.as_ref();
             if std::ptr::eq(body, excluded) {
                 excluded_types.push(block_type);
-            } else if body.find(kind, name).is_some() && !parent_types.contains(&block_type) {
+            } else if body.find(kind, name).is_some()
+                && parent.alias_of().is_none()
+                && !parent_types.contains(&block_type)
+            {
                 parent_types.push(block_type);
             }
         }

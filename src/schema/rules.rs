@@ -57,6 +57,11 @@ pub(crate) struct AttributeRules {
     pub(crate) is_internal: bool,
     /// Deprecation message.
     pub(crate) deprecated: Option<Located<String>>,
+    pub(crate) replacement: Option<DeclaredReplacement>,
+    /// The current name, if the attribute is an [alias](super::aliases).
+    pub(crate) alias_of: Option<String>,
+    /// The rules in the document, if these include inherited ones.
+    pub(crate) written: Option<Box<Self>>,
     /// Permitted values.
     pub(crate) permitted: Option<Located<Vec<Value>>>,
     /// Pattern that strings must match.
@@ -73,7 +78,20 @@ pub(crate) struct AttributeRules {
     pub(crate) required_with: Vec<Located<String>>,
 }
 
+/// What `replaced_by` says about a deprecated attribute.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredReplacement {
+    pub(crate) name: String,
+    /// The settings `converted_to` and `moves_with` with their values. A rename is only enough without them.
+    pub(crate) further_changes: Vec<(&'static str, String)>,
+}
+
 impl AttributeRules {
+    /// Returns the rules without those that an alias inherits.
+    pub(super) fn as_written(&self) -> &Self {
+        self.written.as_deref().unwrap_or(self)
+    }
+
     /// Returns the limit that a number, a length, or a count breaks, with its location.
     pub(crate) fn broken_limit(&self, amount: &Number) -> Option<(BrokenLimit, Option<Origin>)> {
         let text = |limit: &Located<Number>| limit.value.text().unwrap_or_default();
@@ -177,12 +195,27 @@ pub(crate) struct BlockRules {
     pub(crate) deprecated: Option<Located<String>>,
     /// What `replaced_by` says about the deprecated type.
     pub(crate) replacement: Option<Located<String>>,
+    /// The current type, if this one is an [alias](super::aliases).
+    pub(crate) alias_of: Option<String>,
+    pub(crate) body_source: BodySource,
     /// Description of the blocks.
     pub(crate) description: Option<String>,
     /// Location of the minimum count.
     pub(crate) min_origin: Option<Origin>,
     /// Location of the maximum count.
     pub(crate) max_origin: Option<Origin>,
+}
+
+/// Where the body of a block type comes from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum BodySource {
+    /// The declaration has `body`, `ref`, or `open`.
+    #[default]
+    Declared,
+    /// It has none of these, so the draft decides.
+    Omitted,
+    /// It has none of these, and is an alias that uses the body of its replacement.
+    Inherited,
 }
 
 impl BlockRules {

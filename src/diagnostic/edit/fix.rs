@@ -31,7 +31,7 @@ pub struct Fix {
     /// Its edits in other files than that of the diagnostic.
     pub(crate) other_files: Vec<Arc<OtherFileEdits>>,
     pub(crate) purpose: FixPurpose,
-    /// The name that it proposes for an unknown one, without quotes.
+    /// The name that it proposes for an unknown or deprecated one, without quotes.
     pub(crate) suggestion: Option<Box<str>>,
     /// The template whose text it edits. It's only known to be right if no other fix edits that text too.
     pub(crate) edited_template: Option<Span>,
@@ -45,8 +45,8 @@ pub(crate) enum FixPurpose {
     Correction,
     /// It adds a definition that the fixes in other files would add again, so a round applies only one to each unit.
     Definition,
-    /// It gives an item the name in its schema's `replaced_by`, which is only safe if no value has the old name.
-    DeclaredRename,
+    /// It gives a deprecated item its new name in a user's schema. The project settles what happens to its mentions.
+    SchemaRename,
     /// It repairs a syntax error. `--fix` applies it together with all other repairs of the file.
     Repair,
     /// It rewrites an early form of the language, so `rf migrate` applies it whatever its lint is.

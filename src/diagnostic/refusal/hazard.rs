@@ -75,6 +75,8 @@ pub(crate) enum UnsafeReason {
     OtherType { name: String },
     #[error("`{name}` has other labels")]
     OtherLabels { name: String },
+    #[error("`{item}` is not set, and has another default in `{name}`")]
+    OtherDefault { name: String, item: String },
     #[error("a sensitive value would no longer be `sensitive` in `{name}`")]
     NotSensitive { name: String },
     #[error("`{name}` might use a different unit")]

@@ -89,9 +89,15 @@ pub(crate) enum Refusal {
     #[error("the result would merge with the code around it; rewrite it by hand")]
     MergesWithSurroundings,
     #[error(
-        "the block would not be a valid `{name}`; fix its errors first, or rename it by hand to see them"
+        "the block would not be a valid `{name}`; fix its errors first, starting on line {line}"
     )]
-    InvalidAsReplacement { name: String },
+    InvalidAsReplacement { name: String, line: u32 },
+    #[error("`{item}` on line {line} would not be valid in `{name}`")]
+    InvalidInReplacement { name: String, item: String, line: u32 },
+    #[error("`{name}` requires `{item}` in the block on line {line}")]
+    MissingInReplacement { name: String, item: String, line: u32 },
+    #[error("`{name}` needs different labels")]
+    InvalidLabelsOfReplacement { name: String },
     #[error("`{name}` does not accept this value")]
     InvalidValueOfReplacement { name: String },
     #[error("`{name}` might use a different unit; check the value when you rename it")]
@@ -116,6 +122,8 @@ pub(crate) enum Refusal {
     ReferencedInSameFile { name: String, line: u32 },
     #[error("`{path}:{line}` refers to `{name}`; rename the block and its references by hand")]
     ReferencedInOtherFile { name: String, path: String, line: u32 },
+    #[error("the reference on line {line} is in a loop that has its own `{name}`")]
+    CapturedByLoop { name: String, line: u32 },
     #[error("`{name}` has to move with it, and is not in this block")]
     CompanionIsElsewhere { name: String },
 

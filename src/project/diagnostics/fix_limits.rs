@@ -1,7 +1,5 @@
 //! Withholds the fixes that may do harm in a file, or that would change a file which the run must not write.
 
-use super::renamed_blocks::why_not_renamed;
-use super::renamed_items::check_mentions;
 use crate::db::ParsedFile;
 use crate::db::parent;
 use crate::diagnostic::refusal::{Refusal, UnsafeReason};
@@ -41,11 +39,9 @@ impl ProjectFile {
         } else if matches!(self.purpose, FilePurpose::Link | FilePurpose::Affected(_)) {
             diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
         } else if let Some(refusal) =
-            why_not_writable().or_else(|| self.why_not_fixed(diagnostic, checked, project))
+            why_not_writable().or_else(|| self.why_not_fixed(diagnostic, project))
         {
             diagnostic.withhold_fix(refusal);
-        } else {
-            check_mentions(diagnostic, &self.key, text, project.workspace.files());
         }
     }
 
@@ -58,24 +54,12 @@ impl ProjectFile {
     }
 
     /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
-    fn why_not_fixed(
-        &self,
-        diagnostic: &Diagnostic,
-        checked: &CheckedFile,
-        project: &Project,
-    ) -> Option<Refusal> {
+    fn why_not_fixed(&self, diagnostic: &Diagnostic, project: &Project) -> Option<Refusal> {
         for edits in diagnostic.other_edits() {
             let path = &*edits.file.path;
             if !is_writable(path, project) {
                 return Some(Refusal::OtherFileNotRequested { path: path.with_slashes() });
             }
-        }
-
-        let report = &checked.file_check.report;
-        if let Some(refusal) =
-            why_not_renamed(diagnostic, &self.key, report, project.workspace.files())
-        {
-            return Some(refusal);
         }
 
         // The id of a fix is costly, and fixes are rarely rejected.

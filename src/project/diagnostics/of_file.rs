@@ -1,6 +1,7 @@
 //! Selects the diagnostics of one file that are reported, and decides which of their fixes are offered.
 
 use super::coverage::LintCoverage;
+use super::mentions::MentionCheck;
 use super::superseded;
 use crate::db::ParsedFile;
 use crate::diagnostic::refusal::Refusal;
@@ -129,6 +130,7 @@ impl ProjectFile {
             .filter(|_| !flags.is_some_and(|flags| flags.leaves_out(syntax_error::NAME)));
         let mut parentheses = ParenthesisCheck::default();
         let driver_configs = LazyCell::new(|| parsed.valid_document().map(DriverConfigCheck::new));
+        let mut mentions = MentionCheck::new(&self.key, project.workspace.files());
         for (level, diagnostic) in diagnostics {
             parentheses.run(diagnostic, &report.text, || parsed.valid_document());
             if diagnostic.fix.is_some()
@@ -146,6 +148,7 @@ impl ProjectFile {
                 diagnostic.withhold_fix(Refusal::TurnedOff);
             }
             self.limit_fix(diagnostic, || why_not_writable.clone(), checked, project);
+            mentions.run(diagnostic);
 
             if diagnostic.fix.is_none()
                 && let Some(lint) = diagnostic.declaration()

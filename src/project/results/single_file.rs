@@ -96,7 +96,7 @@ impl SingleFileChecker<'_> {
         let mut unformatted = None;
         if !is_attachment {
             self.run_custom_lints(&subject, &mut report, &mut omissions);
-            self.run_migrations(&mut report);
+            self.run_migrations(&subject, &mut report);
             self.list_oversized_values(&mut omissions);
             unformatted = self.check_format(&mut omissions);
         }
@@ -180,7 +180,7 @@ impl SingleFileChecker<'_> {
         custom.add_omission(omissions);
     }
 
-    fn run_migrations(&self, report: &mut FileReport) {
+    fn run_migrations(&self, subject: &Subject<'_>, report: &mut FileReport) {
         let migrations = &self.settings.passes.migrations;
         if migrations.is_empty() {
             return;
@@ -193,8 +193,14 @@ impl SingleFileChecker<'_> {
         }
 
         let Some(document) = self.parsed.valid_document() else { return };
-        let schema = BlockSchema::of(self.grammar());
-        migration::check_file(migrations, file_type.language(), document, schema, report);
+        let (language, grammar) = (file_type.language(), self.grammar());
+        let mut check_with = |schema: Option<(&Schema, BodyId)>| {
+            migration::check_file(migrations, language, document, grammar, schema, report);
+        };
+        if subject.with_schema(document, |schema, body| check_with(Some((schema, body)))).is_none()
+        {
+            check_with(None);
+        }
     }
 
     /// Returns the diagnostic for a file that is not formatted, if the run checks that.

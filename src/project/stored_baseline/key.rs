@@ -10,13 +10,13 @@ use crate::lints::slash_comment;
 use crate::lints::split::SPLIT_LINTS;
 use crate::span::Span;
 use crate::syntax::document::{Document, ItemNames};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::iter;
 
 /// Maximum number of characters in an item and in the input of a hash.
-const MAX_LENGTH: usize = 256;
+pub(super) const MAX_LENGTH: usize = 256;
 
 /// The identity of a diagnostic in its file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -64,7 +64,7 @@ impl BaselineKey {
     ) -> Vec<Option<Self>> {
         let offsets: Vec<u32> = diagnostics.iter().map(|(_, found)| found.span.start).collect();
         let places = match document {
-            Some(document) => find_places(document, &offsets, sensitive),
+            Some(document) => find_places(document, &offsets, sensitive, &HashMap::default()),
             None => vec![String::new(); offsets.len()],
         };
 
@@ -163,13 +163,9 @@ impl BaselineKey {
         place: &str,
         sensitive: &[Span],
     ) -> Self {
-        let Span { start, end } = diagnostic.span;
-
-        // Baselines are committed, so no text from the next sensitive value on is used.
-        let next_secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= start));
-        let limit = next_secret.map_or(u32::MAX, |secret| secret.start);
+        let limit = next_secret(diagnostic.span, sensitive);
         let names = names.iter().filter(|name| name.end <= limit);
-        let source = text.get(start as usize..end.min(limit) as usize).unwrap_or("");
+        let source = public_source(diagnostic.span, text, sensitive);
 
         // Each name gets a dot before it, and the first dot is skipped.
         let dotted = names.flat_map(|name| iter::once('.').chain(text[name.range()].chars()));
@@ -189,6 +185,17 @@ impl BaselineKey {
             },
         }
     }
+}
+
+/// Returns the text at `span` up to the first sensitive value.
+pub(super) fn public_source<'t>(span: Span, text: &'t str, sensitive: &[Span]) -> &'t str {
+    text.get(span.start as usize..span.end.min(next_secret(span, sensitive)) as usize).unwrap_or("")
+}
+
+/// Returns the start of the first sensitive value in or after `span`. Baselines are committed, so no text from there on is used.
+fn next_secret(span: Span, sensitive: &[Span]) -> u32 {
+    let secret = sensitive.get(sensitive.partition_point(|secret| secret.end <= span.start));
+    secret.map_or(u32::MAX, |secret| secret.start)
 }
 
 /// Returns the subjects of a diagnostic that have one of these `hashes`.

@@ -11,11 +11,13 @@ mod instances;
 mod key;
 mod pairing;
 mod place;
+mod renames;
 mod skipped_files;
 
 pub(crate) use instances::instances_with;
 pub(crate) use key::{BaselineKey, subjects_with};
 pub(crate) use pairing::{BaselineStatus, EntryPairing, pair_entries};
+pub(crate) use renames::RenamedFile;
 pub(crate) use skipped_files::is_recorded_as_skipped;
 
 use crate::source::text::strip_bom;

@@ -17,6 +17,7 @@ use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::json;
 use crate::syntax::parse::{key_name, unwrapped};
 use crate::syntax::reach::visit_parts;
+use foldhash::HashMap;
 use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::borrow::Cow;
 use std::ops::Range;
@@ -25,23 +26,26 @@ use std::ops::Range;
 const ALIAS: &str = "alias";
 
 /// The attributes that identify an unlabeled block or an object in a list. The first one that is set applies.
-const IDENTIFYING_ATTRIBUTES: [&str; 8] =
+pub(super) const IDENTIFYING_ATTRIBUTES: [&str; 8] =
     [ALIAS, "name", "sid", "from", "via", "to", "key", "destination"];
 
 /// The unlabeled blocks in which users choose the names, so that a `name` there doesn't identify anything.
 const BLOCKS_OF_VALUES: [&str; 2] = ["locals", "variables"];
 
-/// Returns the place of each of the `offsets`. It omits the names that overlap one of the `secrets`.
+/// Returns the place of each of the `offsets`. It omits the names that overlap one of the `secrets`. The attributes in
+/// `renames` are read as if they had the other name.
 pub(super) fn find_places(
     document: Document<'_>,
     offsets: &[u32],
     secrets: &[Span],
+    renames: &HashMap<&str, &str>,
 ) -> Vec<String> {
     let mut sorted: Vec<(u32, usize)> = offsets.iter().copied().zip(0..).collect();
     sorted.sort_unstable();
 
     let places = vec![String::new(); offsets.len()];
-    let mut finder = PlaceFinder { text: document.text(), secrets, offsets: sorted, places };
+    let mut finder =
+        PlaceFinder { text: document.text(), secrets, renames, offsets: sorted, places };
     match document {
         Document::Native { .. } => {
             document.top_level().iter().for_each(|item| finder.visit_item(item));
@@ -54,6 +58,7 @@ pub(super) fn find_places(
 struct PlaceFinder<'a> {
     text: &'a str,
     secrets: &'a [Span],
+    renames: &'a HashMap<&'a str, &'a str>,
     /// The offsets in order, each with its index in `places`.
     offsets: Vec<(u32, usize)>,
     places: Vec<String>,
@@ -70,7 +75,10 @@ impl PlaceFinder<'_> {
 
         let has_identity = item.labels().is_empty() && !BLOCKS_OF_VALUES.contains(&&*item.name());
         let names = if has_identity { &IDENTIFYING_ATTRIBUTES[..] } else { &[ALIAS] };
-        if let Some(tree) = names.iter().find_map(|name| item.attribute(name)?.tree()) {
+        let attribute = |name: &str| {
+            item.items().iter().find(|it| !it.is_block() && self.is_read_as(&it.name(), name))
+        };
+        if let Some(tree) = names.iter().find_map(|name| attribute(name)?.tree()) {
             self.add_value(item.extent(), tree.expression(), &tree);
         }
         item.items().iter().for_each(|nested| self.visit_item(nested));
@@ -99,7 +107,9 @@ impl PlaceFinder<'_> {
         }
 
         let properties = value.as_object().unwrap_or_default();
-        let property = |name: &&str| properties.iter().find(|it| it.name.value(self.text) == *name);
+        let property = |name: &&str| {
+            properties.iter().find(|it| self.is_read_as(&it.name.value(self.text), name))
+        };
         if let Some(json::Property { value: identity, .. }) = names.iter().find_map(property) {
             self.add_name(value.span, identity.span, identity.spelling(self.text));
         }
@@ -131,8 +141,13 @@ impl PlaceFinder<'_> {
         }
 
         for &(_, index) in &self.offsets[self.offsets_in(region)] {
-            self.places[index].push_str(name);
+            // The hash ignores the space, but a search for renamed words needs it.
+            self.places[index].extend([name, " "]);
         }
+    }
+
+    fn is_read_as(&self, written: &str, name: &str) -> bool {
+        self.renames.get(written).copied().unwrap_or(written) == name
     }
 
     fn offsets_in(&self, span: Span) -> Range<usize> {

@@ -86,15 +86,17 @@ impl SchemaBundler<'_> {
     fn write_attribute(&mut self, attribute: &Attribute, parent: &Body) {
         self.out.open(&format!("attribute {}", in_quotes(&attribute.name)));
 
-        if let Some(rules) = &attribute.rules {
-            if rules.of != SchemaType::Any {
+        if let Some(rules) = attribute.rules.as_deref().map(AttributeRules::as_written) {
+            // `type = any` keeps an alias from inheriting a type.
+            let overrides_type = rules.type_origin.is_some() && rules.replacement.is_some();
+            if rules.of != SchemaType::Any || overrides_type {
                 self.out.set("type", &rules.of.to_string());
             }
             if attribute.required {
                 self.out.set("required", "true");
             }
             self.write_attribute_rules(rules);
-            if let Some(replacement) = parent.replacements.get(&*attribute.name) {
+            if let Some(replacement) = &rules.replacement {
                 self.out.set("replaced_by", &in_quotes(&replacement.name));
                 for (setting, value) in &replacement.further_changes {
                     self.out.set(setting, &in_quotes(value));
@@ -181,7 +183,9 @@ impl SchemaBundler<'_> {
         if let Some(rules) = &block.rules {
             self.write_block_rules(rules);
         }
-        self.write_body_or_reference(block.body);
+        if !block.inherits_body() {
+            self.write_body_or_reference(block.body);
+        }
 
         self.out.close();
     }

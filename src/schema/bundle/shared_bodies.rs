@@ -14,7 +14,8 @@ struct BodyUsers<'s> {
 /// referenced and has no ID.
 pub(super) fn shared_body_ids(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
     let mut users_by_body: IndexMap<BodyId, BodyUsers> = IndexMap::new();
-    for block in schema.reachable_from(root).flat_map(|id| schema.body(id).blocks()) {
+    let blocks = schema.reachable_from(root).flat_map(|id| schema.body(id).blocks());
+    for block in blocks.filter(|block| !block.inherits_body()) {
         users_by_body.entry(block.body).or_insert(BodyUsers { first: block, count: 0 }).count += 1;
     }
 

@@ -4,22 +4,14 @@ use super::markup::{escape_angle_brackets, sentence};
 use crate::diagnostic::HIDDEN;
 use crate::quoting::{code_list, code_span};
 use crate::schema::Block;
-use crate::schema::body::{DeclaredReplacement, with_replacement};
+use crate::schema::body::with_replacement;
 use crate::schema::bundle::literal;
 use crate::schema::rules::{AttributeRules, LabelRule, Located};
 use crate::schema::types::SchemaType;
 
 /// Returns the description of an attribute and the rules for its value.
 pub(crate) fn describe_attribute(rules: &AttributeRules) -> String {
-    describe_replaced_attribute(rules, None)
-}
-
-/// Like [`describe_attribute`], and also names the `replacement` of a deprecated attribute.
-pub(super) fn describe_replaced_attribute(
-    rules: &AttributeRules,
-    replacement: Option<&DeclaredReplacement>,
-) -> String {
-    let replacement = replacement.map(|replacement| &*replacement.name);
+    let replacement = rules.replacement.as_ref().map(|replacement| &*replacement.name);
     let deprecation =
         rules.deprecated.as_ref().map(|message| with_replacement(&message.value, replacement));
     let mut sentences = introduction(deprecation.as_deref(), rules.description.as_deref());

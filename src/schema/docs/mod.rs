@@ -7,7 +7,7 @@ mod markup;
 
 pub(crate) use descriptions::{block_sentences, describe_attribute};
 
-use super::rules::BlockRules;
+use super::rules::{AttributeRules, BlockRules};
 use super::{Block, Body, BodyId, Schema};
 use crate::quoting::{code_list, code_span};
 use crate::text::with_single_spaces;
@@ -68,7 +68,7 @@ struct ReferenceWriter<'s> {
     links: Vec<SectionLink>,
 }
 
-impl ReferenceWriter<'_> {
+impl<'s> ReferenceWriter<'s> {
     /// Writes a section, and returns the sections that its nested blocks need.
     fn write_section(&mut self, section: &BodySection) -> Vec<BodySection> {
         let _ = write!(self.out, "\n## {}\n", section.heading);
@@ -103,12 +103,10 @@ impl ReferenceWriter<'_> {
 
         self.out.push_str("\n| Attribute | Type | | Description |\n| --- | --- | --- | --- |\n");
         for attribute in body.attributes() {
-            let rules = attribute.rules.as_deref();
+            let rules = attribute.rules.as_deref().map(AttributeRules::as_written);
             let type_text = rules.map_or_default(|rules| rules.of.to_string());
             let required = if attribute.required { "required" } else { "" };
-            let replacement = body.replacements.get(&*attribute.name);
-            let description =
-                rules.map(|rules| descriptions::describe_replaced_attribute(rules, replacement));
+            let description = rules.map(describe_attribute);
             let _ = writeln!(
                 self.out,
                 "| {} | {} | {required} | {} |",
@@ -129,7 +127,7 @@ impl ReferenceWriter<'_> {
         let mut sections = Vec::new();
         for block in body.blocks() {
             // An empty body is described in the row of its block.
-            let needs_section = !declares_nothing(self.schema.body(block.body));
+            let needs_section = self.own_body(block).is_some_and(|it| !declares_nothing(it));
             if needs_section && self.linked_bodies.insert(block.body) {
                 sections.push(BodySection { body: block.body, heading: nested_path(path, block) });
             }
@@ -142,7 +140,8 @@ impl ReferenceWriter<'_> {
         let labels = block.rules.as_deref().map_or_default(BlockRules::label_names);
         let header = table_cell(&code_span(&format!("{}{labels}", block.block_type)));
 
-        if self.linked_bodies.contains(&block.body) {
+        let body = self.own_body(block);
+        if body.is_some() && self.linked_bodies.contains(&block.body) {
             let _ = write!(self.out, "| [{header}](#");
             self.links.push(SectionLink { offset: self.out.len(), target: block.body });
             self.out.push_str(") | ");
@@ -150,15 +149,19 @@ impl ReferenceWriter<'_> {
             let _ = write!(self.out, "| {header} | ");
         }
 
-        let body = self.schema.body(block.body);
         let mut sentences = block_sentences(block);
-        if declares_nothing(body) {
+        if let Some(body) = body.filter(|body| declares_nothing(body)) {
             let summary = if body.open { "May hold anything." } else { "Empty." };
             sentences.push(summary.to_owned());
         }
 
         let description = table_cell(&sentences.join(" "));
         let _ = writeln!(self.out, "{} | {description} |", describe_count(block));
+    }
+
+    /// Returns the body of a `block`, unless it's an alias that uses that of its replacement.
+    fn own_body(&self, block: &Block) -> Option<&'s Body> {
+        (!block.inherits_body()).then(|| self.schema.body(block.body))
     }
 
     fn write_groups(&mut self, body: &Body) {

@@ -122,6 +122,28 @@ impl Subject<'_> {
         Some(read(&cached.loaded.schema, cached.loaded.root?))
     }
 
+    /// Like [`Self::with_schema`], for each schema of a file that isn't a schema itself. Invalid JSON has no `document`.
+    pub(crate) fn map_schemas<T>(
+        &self,
+        text: &str,
+        document: Option<Document<'_>>,
+        read: impl Fn(&Schema, BodyId) -> T,
+    ) -> Vec<T> {
+        if self.is_schema_document(text) {
+            return Vec::new();
+        }
+
+        let selected = document.map(|document| self.select(&SchemaReference::of(document)).schemas);
+        let paths = match selected {
+            Some(selected) => selected.into_iter().map(|schema| schema.path).collect(),
+            None => self.schemas_of_invalid_file(text),
+        };
+        let schemas = paths.iter().filter_map(|path| self.schemas.get(path, self.config).ok());
+        schemas
+            .filter_map(|cached| Some(read(&cached.loaded.schema, cached.loaded.root?)))
+            .collect()
+    }
+
     /// Checks whether the command line or the configuration gives the file a schema.
     pub(crate) fn has_given_schema(&self) -> bool {
         !self.given_locations().is_empty()

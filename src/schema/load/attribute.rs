@@ -17,11 +17,10 @@ use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{SchemaAuthor, SchemaLoader};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_schema, invalid_type};
-use crate::schema::body::DeclaredReplacement;
 use crate::schema::evaluate::place;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{AttributeRules, Group, Located, Pattern};
+use crate::schema::rules::{AttributeRules, DeclaredReplacement, Group, Located, Pattern};
 use crate::schema::types::SchemaType;
 use crate::schema::types::fit::{Misfit, Step};
 use crate::schema::{self, Attribute as AttributeSchema};
@@ -80,6 +79,9 @@ impl SchemaLoader<'_> {
             constant: false,
             is_internal: false,
             deprecated: settings.deprecation(),
+            replacement: self.read_replacement(&settings, parent),
+            alias_of: None,
+            written: None,
             permitted,
             pattern,
             min,
@@ -88,27 +90,6 @@ impl SchemaLoader<'_> {
             conflicts_with: sibling_names(&settings, "conflicts_with"),
             required_with: sibling_names(&settings, "required_with"),
         };
-
-        if self.author != SchemaAuthor::BuiltIn
-            && let Some(successor) = settings.string("replaced_by")
-        {
-            if rules.deprecated.is_none() {
-                self.report(
-                    file.index,
-                    invalid_schema::replacement_without_deprecation(successor.span()),
-                );
-            }
-            parent.successors.push(successor.clone());
-
-            let further_changes = ["converted_to", "moves_with"]
-                .into_iter()
-                .filter_map(|key| Some((key, settings.string(key)?.value)))
-                .collect();
-            parent.replacements.insert(
-                name.to_owned(),
-                DeclaredReplacement { name: successor.value, further_changes },
-            );
-        }
 
         parent.sibling_names.extend(rules.conflicts_with.iter().cloned());
         parent.sibling_names.extend(rules.required_with.iter().cloned());
@@ -122,6 +103,30 @@ impl SchemaLoader<'_> {
             value: schema::Value::Any,
             rules: Some(Box::new(rules)),
         }
+    }
+
+    /// Reads `replaced_by` in a user's schema. The name is checked later, with the other names in `parent`.
+    fn read_replacement(
+        &mut self,
+        settings: &SchemaSettings<'_>,
+        parent: &mut RawBody,
+    ) -> Option<DeclaredReplacement> {
+        if self.author == SchemaAuthor::BuiltIn {
+            return None;
+        }
+
+        let successor = settings.string("replaced_by")?;
+        if settings.deprecation().is_none() {
+            let diagnostic = invalid_schema::replacement_without_deprecation(successor.span());
+            self.report(settings.file.index, diagnostic);
+        }
+        parent.successors.push(successor.clone());
+
+        let further_changes = ["converted_to", "moves_with"]
+            .into_iter()
+            .filter_map(|key| Some((key, settings.string(key)?.value)))
+            .collect();
+        Some(DeclaredReplacement { name: successor.value, further_changes })
     }
 
     /// Reads `type`. An invalid type is reported, and is treated as `any`.

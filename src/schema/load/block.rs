@@ -17,7 +17,7 @@ use super::settings::{ParsedSchemaFile, SchemaSettings};
 use super::{Draft, SchemaLoader};
 use crate::messages::invalid_schema;
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{BlockRules, Located, Origin};
+use crate::schema::rules::{BlockRules, BodySource, Located, Origin};
 use crate::schema::{Block as BlockSchema, Body, BodyId, Labels};
 use crate::span::Span;
 use crate::syntax::document::Block;
@@ -60,6 +60,7 @@ impl SchemaLoader<'_> {
             );
         }
 
+        let has_body = ["body", "ref", "open"].iter().any(|it| settings.contents.mentions(it));
         let rules = BlockRules {
             origin: Some(origin),
             id: id.map(|id| id.value),
@@ -67,6 +68,8 @@ impl SchemaLoader<'_> {
             unique_labels: settings.flag("unique_labels").map(|span| file.locate((), span)),
             deprecated,
             replacement,
+            alias_of: None,
+            body_source: if has_body { BodySource::Declared } else { BodySource::Omitted },
             description: settings.description(),
             min_origin: min.origin,
             max_origin: max.as_ref().and_then(|max| max.origin),

@@ -5,7 +5,6 @@ use super::variants::RawVariant;
 use super::{Draft, SchemaAuthor, SchemaLoader, tool_deprecation};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
-use crate::schema::body::DeclaredReplacement;
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{Group, Located, Origin};
 use crate::schema::tolerance::Tolerances;
@@ -15,7 +14,7 @@ use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
 use crate::suggest::{are_siblings, is_plural_of, similar_name};
 use crate::syntax::document::BodyRef;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 /// Maximum nesting depth of bodies that are read.
 const MAX_DEPTH: usize = 200;
@@ -28,7 +27,6 @@ pub(super) struct RawBody {
     pub(super) groups: Vec<Group>,
     pub(super) tool_deprecations: Vec<ToolDeprecation>,
     pub(super) tolerances: Tolerances,
-    pub(super) replacements: BTreeMap<String, DeclaredReplacement>,
     /// Variants of each `one_of` block.
     pub(super) one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.
@@ -151,10 +149,11 @@ impl SchemaLoader<'_> {
             }
         }
 
+        let known_attributes: HashSet<&str> = attribute_names.iter().copied().collect();
         for successor in successors {
             // `endpoints.s3` is a key of the attribute `endpoints`.
             let name = successor.value.split('.').next().unwrap_or_default();
-            if attribute_names.contains(&name) {
+            if known_attributes.contains(name) {
                 continue;
             }
 
@@ -200,20 +199,24 @@ impl SchemaLoader<'_> {
     /// Reports each `replaced_by` of a block type that names no other block type among the `items`.
     fn check_replacements_of_blocks(&mut self, file: usize, items: &[&Item]) {
         let blocks = || items.iter().filter_map(|item| item.as_block());
+        let known_types: HashSet<&str> = blocks().map(|block| &*block.block_type).collect();
+
         for block in blocks() {
             let successor = block.rules.as_ref().and_then(|rules| rules.replacement.as_ref());
             let Some(successor) = successor else { continue };
 
             let name = successor.value.as_str();
+            if name != block.block_type && known_types.contains(name) {
+                continue;
+            }
+
             let other_types: Vec<&str> = blocks()
                 .map(|other| &*other.block_type)
                 .filter(|other| *other != &*block.block_type)
                 .collect();
-            if !other_types.contains(&name) {
-                let diagnostic =
-                    invalid_schema::unknown_sibling_block(successor.span(), name, &other_types);
-                self.report(file, diagnostic.warning());
-            }
+            let diagnostic =
+                invalid_schema::unknown_sibling_block(successor.span(), name, &other_types);
+            self.report(file, diagnostic.warning());
         }
     }
 }

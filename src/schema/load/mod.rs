@@ -24,7 +24,7 @@ mod variants;
 
 pub(crate) use files::{beside, digest};
 
-use super::{BodyId, Schema};
+use super::{Body, BodyId, Schema};
 use crate::diagnostic::redact::SecretSource;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::source::Documents;
@@ -115,6 +115,7 @@ pub(super) fn load_from(
     loader.resolve_refs();
     if author == SchemaAuthor::User {
         loader.report_contradictions();
+        loader.schema.bodies_mut().for_each(Body::resolve_aliases);
     }
     if let Some(root) = loader.documents[main_file].root {
         loader.clear_unreachable_bodies(root);

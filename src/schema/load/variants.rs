@@ -102,16 +102,7 @@ impl SchemaLoader<'_> {
             .map(|combination| self.add_combination(file, combination))
             .collect();
 
-        let RawBody {
-            items,
-            open,
-            groups,
-            tool_deprecations,
-            tolerances,
-            replacements,
-            origin,
-            ..
-        } = body;
+        let RawBody { items, open, groups, tool_deprecations, tolerances, origin, .. } = body;
         self.schema.add(Body {
             items,
             open,
@@ -120,7 +111,6 @@ impl SchemaLoader<'_> {
             origin,
             tool_deprecations,
             tolerances,
-            replacements,
             ..Body::default()
         })
     }
@@ -190,10 +180,9 @@ fn merge(body: &RawBody, variant: &RawBody) -> RawBody {
     for item in &variant.items {
         merged.items.retain(|inherited| !inherited.is(item.kind(), item.name()));
 
-        // A group and a replacement are overridden together with the attribute that declares them.
+        // A group is overridden together with the attribute that declares it.
         if let Item::Attribute(attribute) = item {
             merged.groups.retain(|group| !group.is_declared_by(&attribute.name));
-            merged.replacements.remove(&*attribute.name);
         }
     }
 
@@ -202,7 +191,6 @@ fn merge(body: &RawBody, variant: &RawBody) -> RawBody {
         merged.add_group(group.clone());
     }
     merged.one_ofs.extend(variant.one_ofs.iter().cloned());
-    merged.replacements.extend(variant.replacements.clone());
     merged.open |= variant.open;
     merged
 }

@@ -27,8 +27,20 @@ pub(crate) struct BodyContents<'t, 's> {
     pub(crate) declared: &'s Body,
     attribute_index: PositionsByName<'s>,
     block_index: PositionsByName<'s>,
+    /// The aliases in the body, by their current names. Few bodies have any.
+    aliases: Option<Box<HashMap<(SchemaItemKind, &'s str), AliasUses>>>,
     /// Names of misspelled or wrongly used items, computed on first use.
     intended_names: OnceCell<BTreeSet<String>>,
+}
+
+/// The items in a body that are [aliases](crate::schema::aliases) of one name.
+#[derive(Clone, Copy, Debug)]
+struct AliasUses {
+    /// The position of the first one in its list.
+    first: usize,
+    count: usize,
+    /// The number of blocks whose type has no `max_items` of its own.
+    uncapped: usize,
 }
 
 /// The positions in a list of items, by name.
@@ -72,6 +84,7 @@ impl<'t, 's> BodyContents<'t, 's> {
             declared,
             attribute_index: PositionsByName::default(),
             block_index: PositionsByName::default(),
+            aliases: None,
             intended_names: OnceCell::new(),
         }
     }
@@ -82,6 +95,10 @@ impl<'t, 's> BodyContents<'t, 's> {
         declared: &'s AttributeSchema,
         attribute: Attribute<'t>,
     ) {
+        if let Some(current) = declared.alias_of() {
+            self.add_alias(SchemaItemKind::Attribute, current, self.attributes.len());
+        }
+
         self.attributes.push((declared, attribute));
         let name_at = |position: usize| &*self.attributes[position].0.name;
         self.attribute_index.update(self.attributes.len(), name_at);
@@ -89,9 +106,47 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     #[inline]
     pub(super) fn push_block(&mut self, declared: &'s BlockSchema, block: Block<'t>) {
+        if let Some(current) = declared.alias_of() {
+            let uses = self.add_alias(SchemaItemKind::Block, current, self.blocks.len());
+            uses.uncapped += usize::from(declared.max.is_none());
+        }
+
         self.blocks.push((declared, block));
         let name_at = |position: usize| &*self.blocks[position].0.block_type;
         self.block_index.update(self.blocks.len(), name_at);
+    }
+
+    fn add_alias(
+        &mut self,
+        kind: SchemaItemKind,
+        current: &'s str,
+        first: usize,
+    ) -> &mut AliasUses {
+        let entry = self.aliases.get_or_insert_default().entry((kind, current));
+        let uses = entry.or_insert(AliasUses { first, count: 0, uncapped: 0 });
+        uses.count += 1;
+        uses
+    }
+
+    #[inline]
+    fn aliases_of(&self, kind: SchemaItemKind, current: &str) -> Option<AliasUses> {
+        self.aliases.as_ref()?.get(&(kind, current)).copied()
+    }
+
+    /// Returns the written name of the attribute `name`, or else of the first such block, or else of an alias of either.
+    pub(in crate::schema) fn written_name(&self, name: &str) -> Option<&Name<'t>> {
+        if let Some(attribute) = self.attribute(name) {
+            return Some(&attribute.name);
+        }
+        if let Some(block) = self.first_block(name) {
+            return Some(&block.block_type);
+        }
+
+        if let Some(uses) = self.aliases_of(SchemaItemKind::Attribute, name) {
+            return Some(&self.attributes[uses.first].1.name);
+        }
+        let uses = self.aliases_of(SchemaItemKind::Block, name)?;
+        Some(&self.blocks[uses.first].1.block_type)
     }
 
     /// Returns the attribute with this name.
@@ -128,7 +183,7 @@ impl<'t, 's> BodyContents<'t, 's> {
     }
 
     #[inline]
-    pub(super) fn block_count(&self, block_type: &str) -> usize {
+    pub(in crate::schema) fn block_count(&self, block_type: &str) -> usize {
         match self.block_index.positions(block_type) {
             Some(positions) => positions.len(),
             None => self.blocks(block_type).count(),
@@ -143,10 +198,49 @@ impl<'t, 's> BodyContents<'t, 's> {
         Some(block)
     }
 
+    /// Counts the blocks of a type under all of its names.
+    #[inline]
+    pub(in crate::schema) fn count_with_aliases(&self, declared: &BlockSchema) -> usize {
+        let current = declared.current_name();
+        let aliases = self.aliases_of(SchemaItemKind::Block, current);
+        self.block_count(current) + aliases.map_or(0, |uses| uses.count)
+    }
+
+    /// Returns the type whose `max_items` applies to the blocks of the type `declared`.
+    #[inline]
+    pub(super) fn limiting_type(&self, declared: &'s BlockSchema) -> &'s BlockSchema {
+        let current = declared.alias_of().filter(|_| declared.max.is_none());
+        current.and_then(|current| self.declared.block(current)).unwrap_or(declared)
+    }
+
+    /// Returns the blocks that the `max_items` of a type applies to.
+    pub(in crate::schema) fn limited_blocks(
+        &self,
+        limiting: &BlockSchema,
+    ) -> impl Iterator<Item = &Block<'t>> {
+        let blocks = self.blocks.iter();
+        blocks
+            .filter(move |(declared, _)| ptr::eq(self.limiting_type(declared), limiting))
+            .map(|(_, block)| block)
+    }
+
     /// Checks whether a further block of this type would exceed the maximum.
     #[inline]
-    pub(super) fn is_at_maximum(&self, declared: &BlockSchema) -> bool {
-        declared.max.is_some_and(|max| self.block_count(&declared.block_type) >= max)
+    pub(super) fn is_at_maximum(&self, declared: &'s BlockSchema) -> bool {
+        let BlockSchema { block_type, max, .. } = self.limiting_type(declared);
+        max.is_some_and(|max| {
+            let aliases = self.aliases_of(SchemaItemKind::Block, block_type);
+            self.block_count(block_type) + aliases.map_or(0, |uses| uses.uncapped) >= max
+        })
+    }
+
+    /// Like [`Self::mentions`], for any name that the item can have.
+    pub(in crate::schema) fn provides(&self, name: &str) -> bool {
+        let current = self.declared.current_name(name);
+        let is_meant = |intended: &String| self.declared.current_name(intended) == current;
+
+        self.written_name(current).is_some()
+            || (!self.faults.is_empty() && self.intended_names().iter().any(is_meant))
     }
 
     /// Checks whether the body contains an item with this name, including misspelled items and
@@ -212,6 +306,7 @@ impl<'t, 's> BodyContents<'t, 's> {
         for (declared, _) in &self.blocks {
             if self.is_at_maximum(declared) {
                 taken.insert(&declared.block_type);
+                taken.insert(&self.limiting_type(declared).block_type);
             }
         }
 

@@ -93,7 +93,8 @@ fn match_block<'t>(block: Block<'t>, text: &str, contents: &mut BodyContents<'t,
     }
 
     if contents.is_at_maximum(declared) {
-        let first = contents.first_block(block_type).unwrap_or(&block).header;
+        let declared = contents.limiting_type(declared);
+        let first = contents.first_block(&declared.block_type).unwrap_or(&block).header;
         contents.faults.push(Fault::TooManyBlocks { declared, first, again: block.clone() });
     }
     contents.push_block(declared, block);
@@ -116,9 +117,13 @@ fn add_missing_items(contents: &mut BodyContents<'_, '_>) {
 
 #[inline]
 fn lacks_attribute(contents: &BodyContents<'_, '_>, declared: &AttributeSchema) -> bool {
-    declared.required
-        && contents.attribute_of(declared).is_none()
-        && !contents.mentions(&declared.name)
+    if !declared.required || contents.attribute_of(declared).is_some() {
+        return false;
+    }
+
+    // If both names are required, the current one is reported.
+    let current = declared.alias_of().and_then(|name| contents.declared.attribute(name));
+    !current.is_some_and(|current| current.required) && !contents.provides(&declared.name)
 }
 
 #[inline]
@@ -127,8 +132,13 @@ fn lacks_blocks(contents: &BodyContents<'_, '_>, declared: &BlockSchema) -> bool
         return false;
     }
 
-    match contents.block_count(&declared.block_type) {
-        0 => !contents.mentions(&declared.block_type),
+    let current = declared.alias_of().and_then(|name| contents.declared.block(name));
+    if current.is_some_and(|current| current.min >= declared.min) {
+        return false;
+    }
+
+    match contents.count_with_aliases(declared) {
+        0 => !contents.provides(&declared.block_type),
         count => count < declared.min,
     }
 }

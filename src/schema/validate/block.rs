@@ -10,7 +10,7 @@ use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{LabelRule, Located, Pattern};
 use crate::schema::tolerance::Tolerances;
 use crate::schema::{Block as BlockSchema, ExampleSyntax};
-use crate::span::{Name, Span};
+use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::Block;
 use crate::syntax::escape::in_quotes;
@@ -110,7 +110,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         position: BodyPosition<'_>,
     ) -> Diagnostic {
         let block_type = &declared.block_type;
-        let counts = (contents.blocks(block_type).count(), declared.min);
+        let counts = (contents.count_with_aliases(declared), declared.min);
         let example = declared.example(ExampleSyntax::of(self.document));
         too_few_blocks::too_few(position.header, block_type, position.block_type, counts, &example)
     }
@@ -119,7 +119,6 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     pub(super) fn report_too_many_blocks(
         &self,
         declared: &BlockSchema,
-        first_header: Span,
         block: &Block<'t>,
         contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
@@ -127,18 +126,16 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let block_type = &declared.block_type;
         let max = declared.max?;
 
-        let first_extra_block = contents.blocks(block_type).nth(max)?;
+        let first_extra_block = contents.limited_blocks(declared).nth(max)?;
         if first_extra_block.header != block.header {
             return None;
         }
 
         // Where several blocks are allowed, they are a list, in which a repeat can be meant.
-        let removal = match contents.blocks(block_type).next() {
-            Some(first) if max == 1 => removal_of_copy(self.document, first, block),
-            _ => None,
-        };
+        let first = contents.limited_blocks(declared).next()?;
+        let removal = if max == 1 { removal_of_copy(self.document, first, block) } else { None };
 
-        let counts = (contents.blocks(block_type).count(), max);
+        let counts = (contents.limited_blocks(declared).count(), max);
         let diagnostic = too_many_blocks::too_many(
             block.header,
             block_type,
@@ -146,7 +143,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             counts,
             removal,
         )
-        .related(first_header, "first block");
+        .related(first.header, "first block");
 
         let origin = declared.rules.as_ref().and_then(|rules| rules.max_origin.or(rules.origin));
         Some(self.schema.pointed(diagnostic, origin, "limit defined here"))
@@ -161,13 +158,15 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let mut first_blocks: HashMap<(&str, Vec<&str>), &Block<'t>> = HashMap::default();
 
         for (declared, block) in &contents.blocks {
-            let Some(rules) = &declared.rules else { continue };
-            let Some(unique_labels) = &rules.unique_labels else { continue };
             if block.labels.is_empty() {
                 continue;
             }
 
-            let key = (&*declared.block_type, label_texts(block).collect());
+            let current = declared.alias_of().and_then(|name| contents.declared.block(name));
+            let unique_type = current.filter(|it| it.unique_labels().is_some()).unwrap_or(declared);
+            let Some(unique_labels) = unique_type.unique_labels() else { continue };
+
+            let key = (&*unique_type.block_type, label_texts(block).collect());
             let Some(first) = first_blocks.get(&key) else {
                 first_blocks.insert(key, block);
                 continue;
@@ -180,7 +179,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
                     contents.declared.tolerances.severity_of(Tolerances::DUPLICATE_LABELS),
                 );
 
-            let origin = unique_labels.origin.or(rules.origin);
+            let origin = unique_labels.origin.or(unique_type.origin());
             diagnostics.push(self.schema.pointed(
                 diagnostic,
                 origin,

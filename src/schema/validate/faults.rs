@@ -75,8 +75,8 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let diagnostic = match fault {
             // No schema allows a duplicate attribute, so there is no rule to refer to.
             Fault::DuplicateAttribute { .. } => return Some(fault.diagnostic(context)),
-            Fault::TooManyBlocks { declared, first, again } => {
-                return self.report_too_many_blocks(declared, *first, again, contents, position);
+            Fault::TooManyBlocks { declared, again, .. } => {
+                return self.report_too_many_blocks(declared, again, contents, position);
             }
             Fault::TooFewBlocks(declared) => self
                 .report_too_few_blocks(declared, contents, position)
@@ -192,8 +192,10 @@ fn help_for_old_name(fault: &Fault<'_, '_>, contents: &BodyContents<'_, '_>) -> 
             (mentioned_attribute(old, contents.declared)?.name == new.name)
                 .then_some((&old.name, &new.name))
         }),
+        // An alias is already counted, so renaming it wouldn't help.
         Fault::TooFewBlocks(new) => contents.blocks.iter().find_map(|(old, _)| {
-            (mentioned_block(old, contents.declared)?.block_type == new.block_type)
+            (old.alias_of().is_none()
+                && mentioned_block(old, contents.declared)?.block_type == new.block_type)
                 .then_some((&old.block_type, &new.block_type))
         }),
         _ => None,

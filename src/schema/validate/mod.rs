@@ -17,12 +17,13 @@ mod deprecated;
 mod faults;
 mod limits;
 mod missing_attributes;
-mod name_words;
+mod neighbors;
 mod notes;
 mod pure_renames;
 mod secrets;
 mod siblings;
 pub(super) mod successors;
+mod trials;
 mod variants;
 
 pub(super) use limits::broken_rule;
@@ -32,13 +33,15 @@ use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
-use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::messages::nesting_too_deep;
+use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use deprecated::{NestedBlockType, PropertyRename};
 use foldhash::{HashMap, HashSet};
-use notes::ValidationNotes;
+use neighbors::Neighbors;
+use notes::{ValidationNotes, distinct};
+use smallvec::SmallVec;
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -93,19 +96,8 @@ fn check_in_role<'t, 's>(
         omissions.add(OmissionKind::Values, UncheckedValues::UnknownToSchema, [name]);
     }
 
-    let with_refusal = |diagnostic: Diagnostic| {
-        let mut diagnostic = diagnostic;
-        if let Some(refusal) = validator.refusals.get(&(diagnostic.lint, diagnostic.span)) {
-            diagnostic.refuse_fix(refusal.clone());
-        }
-        diagnostic
-    };
-    let diagnostics = Rc::unwrap_or_clone(diagnostics).into_iter().map(with_refusal).collect();
-
-    let mut sensitive = validator.notes.sensitive;
-    sensitive.sort_unstable();
-    sensitive.dedup();
-
+    let diagnostics = Rc::unwrap_or_clone(diagnostics);
+    let sensitive = distinct(&validator.notes.sensitive);
     Checked { diagnostics, sensitive, has_schema: true }
 }
 
@@ -151,14 +143,13 @@ struct SchemaValidator<'t, 's> {
     notes: ValidationNotes,
     /// Number of enclosing bodies with variants that are being checked.
     variant_depth: usize,
-    /// Results for the bodies inside of variants, since several variants can check the same body.
+    /// Number of enclosing blocks that are being [tried](trials) under another name.
+    trial_depth: usize,
+    /// Results for the bodies inside variants and trials, which can be checked several times.
     checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
-    /// Whether each rename that has been tried gives valid blocks.
-    checked_renames: HashMap<PropertyRename, OrRefusal<()>>,
-    /// The first line that refers to each deprecated block type, if any does.
-    reference_lines: HashMap<NestedBlockType, Option<u32>>,
-    /// The reasons why deprecated items are not renamed, by the lint and the span of their diagnostics.
-    refusals: HashMap<(&'static str, Span), Refusal>,
+    /// The attribute whose default would change, if a body had another schema.
+    changed_defaults: HashMap<(BodyCheckKey, BodyId), Option<String>>,
+    lines: OnceCell<LineIndex<'t>>,
 }
 
 /// What the schema of a check describes.
@@ -235,17 +226,9 @@ struct BodyCheckKey {
     /// A number that no other body in the document has.
     body: usize,
     declared: BodyId,
-}
-
-impl BodyCheckKey {
-    fn new(body: BodyRef<'_>, declared: BodyId) -> Self {
-        let body = match body {
-            BodyRef::Native(None) => 0,
-            BodyRef::Native(Some(index)) => index + 1,
-            BodyRef::Json(value) => std::ptr::from_ref(value).addr(),
-        };
-        Self { body, declared }
-    }
+    /// Some checks and notes depend on this.
+    is_in_variant: bool,
+    is_in_trial: bool,
 }
 
 /// The cached result of a check. Its notes are added again each time that it is used.
@@ -262,10 +245,24 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             role,
             notes: ValidationNotes::default(),
             variant_depth: 0,
+            trial_depth: 0,
             checked_bodies: HashMap::default(),
-            checked_renames: HashMap::default(),
-            reference_lines: HashMap::default(),
-            refusals: HashMap::default(),
+            changed_defaults: HashMap::default(),
+            lines: OnceCell::new(),
+        }
+    }
+
+    fn check_key(&self, body: BodyRef<'_>, declared: BodyId) -> BodyCheckKey {
+        let body = match body {
+            BodyRef::Native(None) => 0,
+            BodyRef::Native(Some(index)) => index + 1,
+            BodyRef::Json(value) => std::ptr::from_ref(value).addr(),
+        };
+        BodyCheckKey {
+            body,
+            declared,
+            is_in_variant: self.variant_depth > 0,
+            is_in_trial: self.trial_depth > 0,
         }
     }
 
@@ -276,16 +273,22 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         id: BodyId,
         position: BodyPosition<'_>,
     ) -> Rc<Vec<Diagnostic>> {
-        let key = BodyCheckKey::new(body, id);
+        let key = self.check_key(body, id);
         if let Some(result) = self.checked_bodies.get(&key) {
             self.notes.extend(&result.notes);
             return Rc::clone(&result.diagnostics);
         }
 
         let checkpoint = self.notes.checkpoint();
-        let diagnostics = Rc::new(self.check_uncached_body(body, id, position));
+        let mut diagnostics = self.check_uncached_body(body, id, position);
 
-        let may_be_checked_again = position.depth > 0 && self.variant_depth > 0;
+        // A trial only needs one error. Each level would copy the other diagnostics from the cache.
+        if self.trial_depth > 0 {
+            diagnostics = Vec::from_iter(diagnostics.into_iter().find(trials::is_error));
+        }
+        let diagnostics = Rc::new(diagnostics);
+
+        let may_be_checked_again = position.depth > 0 && self.variant_depth + self.trial_depth > 0;
         if may_be_checked_again {
             let notes = self.notes.since(checkpoint);
             self.checked_bodies
@@ -323,6 +326,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     ) -> Vec<Diagnostic> {
         let contents = match_body::check(self.document, body, self.schema, id);
         self.hide_secrets(&contents);
+        let neighbors = Neighbors::new(&contents);
 
         let mut diagnostics = self.report_faults(body, &contents, position);
         for (declared, attribute) in &contents.attributes {
@@ -332,7 +336,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
                 contents.declared.tolerances,
                 &mut diagnostics,
             );
-            self.check_deprecated_attribute(declared, attribute, &contents, &mut diagnostics);
+            self.check_deprecated_attribute(declared, attribute, &neighbors, &mut diagnostics);
         }
         self.check_siblings(&contents, position, &mut diagnostics);
         self.check_unique_labels(&contents, &mut diagnostics);
@@ -341,39 +345,59 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             visitor.visit(&contents, &mut diagnostics);
         }
 
-        self.check_blocks(&contents, position, &mut diagnostics);
+        self.check_blocks(&neighbors, position, &mut diagnostics);
         diagnostics
     }
 
     /// Checks the labels and the bodies of the declared blocks in a body.
     fn check_blocks(
         &mut self,
-        contents: &BodyContents<'t, 's>,
+        neighbors: &Neighbors<'_, 't, 's>,
         position: BodyPosition<'_>,
         diagnostics: &mut Vec<Diagnostic>,
     ) {
         // Several JSON blocks can share a label.
         let mut reported_labels: HashSet<Span> = HashSet::default();
 
-        for (declared, block) in &contents.blocks {
-            for diagnostic in self.check_labels(declared, block) {
-                if reported_labels.insert(diagnostic.span) {
-                    diagnostics.push(diagnostic);
+        // The blocks in a JSON property share their type too, so they can only be renamed together.
+        let blocks = &neighbors.contents.blocks;
+        for blocks in blocks.chunk_by(|(_, a), (_, b)| a.block_type.span == b.block_type.span) {
+            let mut results = SmallVec::<[_; 1]>::new();
+            for (declared, block) in blocks {
+                results.push(self.check_block_body(declared, block, position));
+            }
+            let rename = self.rename_blocks(blocks, &results, neighbors, position);
+
+            for ((declared, block), nested) in blocks.iter().zip(results) {
+                for diagnostic in self.check_labels(declared, block) {
+                    if reported_labels.insert(diagnostic.span) {
+                        diagnostics.push(diagnostic);
+                    }
                 }
-            }
-            self.check_deprecated_block(declared, block, contents, position, diagnostics);
 
-            if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
-                visitor.enter(declared, block);
-            }
-
-            let nested =
-                self.check_body(block.body, declared.body, position.nested(declared, block));
-            diagnostics.extend(nested.iter().cloned());
-
-            if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
-                visitor.leave();
+                let parent = neighbors.contents.declared;
+                self.check_deprecated_block(declared, block, parent, rename.as_ref(), diagnostics);
+                diagnostics.append(&mut Rc::unwrap_or_clone(nested));
             }
         }
+    }
+
+    #[inline]
+    fn check_block_body(
+        &mut self,
+        declared: &'s BlockSchema,
+        block: &Block<'t>,
+        position: BodyPosition<'_>,
+    ) -> Rc<Vec<Diagnostic>> {
+        if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
+            visitor.enter(declared, block);
+        }
+
+        let nested = self.check_body(block.body, declared.body, position.nested(declared, block));
+
+        if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
+            visitor.leave();
+        }
+        nested
     }
 }

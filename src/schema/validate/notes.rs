@@ -39,12 +39,13 @@ impl ValidationNotes {
         }
     }
 
-    /// Returns the notes that were added after `checkpoint`.
+    /// Returns the notes that were added after `checkpoint`, each once. A body that is checked twice adds them twice, so
+    /// they would otherwise double with each level.
     pub(super) fn since(&self, checkpoint: NotesCheckpoint) -> Self {
         Self {
-            sensitive: self.sensitive[checkpoint.sensitive..].to_vec(),
-            undecided: self.undecided_since(checkpoint).to_vec(),
-            unchecked: self.unchecked[checkpoint.unchecked..].to_vec(),
+            sensitive: distinct(&self.sensitive[checkpoint.sensitive..]),
+            undecided: distinct(self.undecided_since(checkpoint)),
+            unchecked: distinct(&self.unchecked[checkpoint.unchecked..]),
         }
     }
 
@@ -67,4 +68,12 @@ impl ValidationNotes {
         self.undecided.extend_from_slice(&other.undecided);
         self.unchecked.extend_from_slice(&other.unchecked);
     }
+}
+
+/// Returns the sorted `notes` without repetitions.
+pub(super) fn distinct<T: Clone + Ord>(notes: &[T]) -> Vec<T> {
+    let mut notes = notes.to_vec();
+    notes.sort_unstable();
+    notes.dedup();
+    notes
 }

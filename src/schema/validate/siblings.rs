@@ -6,9 +6,11 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{attribute_group, conflicting_attributes, missing_companion};
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::Group;
-use crate::span::{Name, Span};
+use crate::span::Span;
 use crate::syntax::document::Attribute;
 use foldhash::HashSet;
+use indexmap::IndexSet;
+use std::iter;
 
 impl<'t, 's> SchemaValidator<'t, 's> {
     /// Reports conflicting attributes, and missing attributes that others require.
@@ -19,34 +21,37 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         diagnostics: &mut Vec<Diagnostic>,
     ) {
         // Both attributes can declare a conflict, which is only reported once.
-        let mut reported_conflicts: HashSet<(&str, &str)> = HashSet::default();
+        let mut reported_conflicts: HashSet<(Span, Span)> = HashSet::default();
 
-        for (declared, attribute) in &contents.attributes {
-            let Some(rules) = &declared.rules else { continue };
-            let name = declared.name.as_ref();
+        for (declared, Attribute { name, .. }) in &contents.attributes {
+            let Some(own_rules) = declared.rules.as_deref() else { continue };
+            let current = declared.alias_of().and_then(|it| contents.declared.attribute(it));
+            let rules = || iter::once(own_rules).chain(current.and_then(|it| it.rules.as_deref()));
 
-            for conflict in &rules.conflicts_with {
-                let sibling_name = conflict.value.as_str();
-                let Some(sibling) = find_name(contents, sibling_name) else { continue };
-                if sibling_name == name || reported_conflicts.contains(&(sibling_name, name)) {
+            for conflict in rules().flat_map(|rules| &rules.conflicts_with) {
+                let Some(sibling) = contents.written_name(&conflict.value) else { continue };
+                let (first, second) =
+                    if name.span <= sibling.span { (name, sibling) } else { (sibling, name) };
+                if first == second || !reported_conflicts.insert((first.span, second.span)) {
                     continue;
                 }
-                reported_conflicts.insert((name, sibling_name));
 
-                let diagnostic = report_conflict(attribute, sibling);
                 diagnostics.push(self.schema.pointed(
-                    diagnostic,
+                    conflicting_attributes::conflict(first, second),
                     conflict.origin,
                     "conflict defined here",
                 ));
             }
 
-            for companion in &rules.required_with {
-                if !contents.mentions(&companion.value) {
-                    let diagnostic =
-                        missing_companion::missing(attribute.name.span, name, &companion.value);
+            // Both names can require the same companion.
+            let mut reported_companions = Vec::new();
+            for companion in rules().flat_map(|rules| &rules.required_with) {
+                let current_name = contents.declared.current_name(&companion.value);
+                if !contents.provides(current_name) && !reported_companions.contains(&current_name)
+                {
+                    reported_companions.push(current_name);
                     diagnostics.push(self.schema.pointed(
-                        diagnostic,
+                        missing_companion::missing(name.span, &declared.name, &companion.value),
                         companion.origin,
                         "required here",
                     ));
@@ -66,43 +71,23 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     }
 }
 
-/// Reports two conflicting items, in their written order.
-fn report_conflict(attribute: &Attribute<'_>, sibling: &Name<'_>) -> Diagnostic {
-    if attribute.name.span <= sibling.span {
-        conflicting_attributes::conflict(&attribute.name, sibling)
-    } else {
-        conflicting_attributes::conflict(sibling, &attribute.name)
-    }
-}
-
 /// Reports a group of which no item is set, or of which too many items are set.
 fn check_group(
     group: &Group,
     contents: &BodyContents<'_, '_>,
     position: BodyPosition<'_>,
 ) -> Option<Diagnostic> {
-    let spans: Vec<Span> = group
-        .names
-        .iter()
-        .filter_map(|name| find_name(contents, name))
-        .map(|name| name.span)
-        .collect();
+    // A group can list both names of one item.
+    let names = group.names.iter().filter_map(|name| contents.written_name(name));
+    let spans: IndexSet<Span> = names.map(|name| name.span).collect();
 
-    match spans[..] {
+    match Vec::from_iter(spans)[..] {
         // A misspelled item already has a diagnostic.
-        [] if group.names.iter().any(|name| contents.mentions(name)) => None,
+        [] if group.names.iter().any(|name| contents.provides(name)) => None,
         [] => Some(attribute_group::missing(position.header, &group.names, position.block_type)),
         [first, .., last] if group.exactly_one => {
             Some(attribute_group::several(first.min(last), first.max(last), &group.names))
         }
         _ => None,
-    }
-}
-
-/// Returns the name of the attribute `name`, or else the type of the first such block, as written.
-fn find_name<'c, 't>(contents: &'c BodyContents<'t, '_>, name: &str) -> Option<&'c Name<'t>> {
-    match contents.attribute(name) {
-        Some(attribute) => Some(&attribute.name),
-        None => Some(&contents.first_block(name)?.block_type),
     }
 }

@@ -7,8 +7,8 @@
 //! attribute "hostname" {}
 //! ```
 
-use crate::schema::body::DeclaredReplacement;
-use crate::schema::{Attribute, Block, Body, Item, SchemaItemKind};
+use crate::schema::aliases::MAX_LINKS;
+use crate::schema::{Attribute, Block, Body, SchemaItemKind};
 use crate::text::is_name_part;
 use regex::Regex;
 use std::iter;
@@ -37,22 +37,15 @@ pub(super) fn mentioned_attribute<'s>(
     parent: &'s Body,
 ) -> Option<&'s Attribute> {
     let message = &declared.deprecation()?.value;
-    if parent.replacements.contains_key(&*declared.name) {
-        let last = replacements_of(declared, parent).last()?;
-        return parent.attribute(&last.name).filter(|successor| successor.deprecation().is_none());
+    if declared.replacement().is_some() {
+        // The chain may need more than a rename, so its end need not be the current name of an alias.
+        let next = |attribute: &Attribute| parent.attribute(&attribute.replacement()?.name);
+        let mut chain = iter::successors(next(declared), |it| next(it)).take(MAX_LINKS);
+        return chain.find(|successor| successor.deprecation().is_none());
     }
 
     let name = only_mentioned_sibling(message, SchemaItemKind::Attribute, &declared.name, parent)?;
     parent.attribute(name)
-}
-
-/// Returns the `replaced_by` of an attribute, then that of its replacement, and so on. A cycle is cut off.
-pub(super) fn replacements_of<'s>(
-    declared: &Attribute,
-    parent: &'s Body,
-) -> impl Iterator<Item = &'s DeclaredReplacement> + use<'s> {
-    let first = parent.replacements.get(&*declared.name);
-    iter::successors(first, |it| parent.replacements.get(&it.name)).take(parent.replacements.len())
 }
 
 /// Like [`mentioned_attribute`], for a block type.
@@ -60,8 +53,7 @@ pub(super) fn mentioned_block<'s>(declared: &Block, parent: &'s Body) -> Option<
     let message = &declared.deprecation()?.value;
     if declared.replacement().is_some() {
         let next = |block: &Block| parent.block(block.replacement()?);
-        let mut chain =
-            iter::successors(next(declared), |block| next(block)).take(parent.items.len());
+        let mut chain = iter::successors(next(declared), |block| next(block)).take(MAX_LINKS);
         return chain.find(|successor| successor.deprecation().is_none());
     }
 
@@ -102,7 +94,7 @@ fn only_mentioned_sibling<'m>(
     parent: &Body,
 ) -> Option<&'m str> {
     let is_current_sibling =
-        |word: &str| parent.items.iter().any(|item| item.is(kind, word) && !is_deprecated(item));
+        |word: &str| parent.find(kind, word).is_some_and(|item| !item.is_deprecated());
 
     let mut mentions = message
         .split(|c| !is_name_part(c))
@@ -113,11 +105,4 @@ fn only_mentioned_sibling<'m>(
         return None;
     }
     Some(sibling)
-}
-
-fn is_deprecated(item: &Item) -> bool {
-    match item {
-        Item::Attribute(attribute) => attribute.deprecation().is_some(),
-        Item::Block(block) => block.deprecation().is_some(),
-    }
 }

@@ -1,6 +1,6 @@
 //! Checks of bodies with variants, of which exactly one must match.
 
-use super::notes::UndecidedRules;
+use super::notes::{UndecidedRules, distinct};
 use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{deprecated_attribute, deprecated_block, no_matching_variant};
@@ -69,8 +69,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let diagnostics = self.check_body(body, variant.body, position);
         self.variant_depth -= 1;
 
-        let mut undecided = self.notes.undecided_since(checkpoint).to_vec();
-        undecided.sort_unstable();
+        let undecided = distinct(self.notes.undecided_since(checkpoint));
         let result = VariantResult { variant, diagnostics, undecided };
 
         // The rules of a variant that does not match need not be applied.
@@ -139,7 +138,9 @@ fn common_diagnostic(diagnostic: &Diagnostic, others: &[&VariantResult<'_>]) -> 
     for other in others {
         let counterpart =
             other.diagnostics.iter().find(|candidate| is_same_problem(candidate, diagnostic))?;
-        if !counterpart.has_same_fix_as(diagnostic) {
+        if common.fix.is_some() && counterpart.explains_missing_fix() {
+            common = counterpart.clone();
+        } else if !counterpart.has_same_fix_as(diagnostic) {
             common.fix = None;
         }
     }

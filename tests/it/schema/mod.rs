@@ -6,4 +6,5 @@ mod command;
 mod diagnostics;
 mod documents;
 mod manual;
+mod renames;
 mod usage;

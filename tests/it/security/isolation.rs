@@ -139,6 +139,33 @@ fn no_socket_is_opened() {
 
 #[test]
 #[ignore = "needs strace"]
+fn other_users_of_a_schema_are_only_read_for_a_rename() {
+    let schema = indoc! {r#"
+        body {
+          attribute "max_age" {}
+          attribute "debug" { deprecated = true }
+
+          attribute "ttl" {
+            deprecated  = true
+            replaced_by = "max_age"
+          }
+        }
+    "#};
+    let file = |name: &str| format!("# rf-lint: schema(app.schema.hcl)\n{name} = 1\n");
+
+    for (name, is_read) in [("max_age", false), ("debug", false), ("ttl", true)] {
+        let dir = TestDir::new(&[
+            ("app.schema.hcl", schema),
+            ("app.hcl", &file(name)),
+            ("other.hcl", &file("ttl")),
+        ]);
+        let calls = calls_of(&dir, &["lint", "app.hcl"], "/^open");
+        assert_eq!(calls.iter().any(|call| call.contains("other.hcl")), is_read, "{name}");
+    }
+}
+
+#[test]
+#[ignore = "needs strace"]
 fn files_are_flushed_before_they_are_renamed() {
     for (args, _) in WRITING {
         let calls = calls_of(&dir(), args, "fsync,/^rename");

@@ -186,6 +186,35 @@ fn hover_shows_definitions_schemas_and_lints() {
 }
 
 #[test]
+fn hover_of_an_old_name_has_its_replacement_and_type() {
+    let schema = indoc! {r#"
+        body {
+          attribute "threads" { type = number }
+
+          attribute "workers" {
+            deprecated  = "Renamed in 2.0."
+            replaced_by = "threads"
+          }
+
+          attribute "procs" {
+            deprecated  = true
+            replaced_by = "workers"
+          }
+        }
+    "#};
+    let mut client = Client::new(&[("s.schema.hcl", schema)]);
+    client.open("a.hcl", "# rf-lint: schema(s.schema.hcl)\nworkers = 4\nprocs = 2\n");
+
+    for (name, advice) in [("workers", "Renamed in 2.0; use `threads`"), ("procs", "use `workers`")]
+    {
+        let params = client.at("a.hcl", "", name);
+        let found = client.request("textDocument/hover", params);
+        let text = found["contents"]["value"].as_str().unwrap();
+        assert!(text.contains(&format!("{name}: number")) && text.contains(advice), "{text}");
+    }
+}
+
+#[test]
 fn symbols_are_found_by_their_names() {
     let mut client = client();
     let found = client.request("workspace/symbol", json!({"query": "SUB"}));

@@ -84,8 +84,10 @@ impl<'s> GeneralOrder<'s> {
         let first_label = || doc.labels(block).next();
 
         let kind = match (self.kind, doc.name(block)) {
+            // An old name only borrows the rules of its replacement. Its attributes keep their order until the rename.
             (BodyKind::Declared(schema, body), block_type) => schema
                 .declared_block(body, block_type)
+                .filter(|declared| !declared.inherits_body())
                 .map(|declared| BodyKind::Declared(schema, declared.body)),
             (BodyKind::TerraformTopLevel, "resource" | "data") => {
                 first_label().and_then(unsorted_block_in).map(BodyKind::WithUnsorted)

@@ -1,12 +1,16 @@
 //! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
 
-use crate::db::ParsedFile;
+use crate::db::{Files, ParsedFile};
 use crate::diagnostic::redact::{generic_message_about_secret, message_about_secret};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::languages::interface::FileReport;
 use crate::project::file::{FileDiagnostics, ProjectFile};
 use crate::project::results::checked_file::CheckedFile;
-use crate::project::stored_baseline::{BaselineKey, BaselineStatus, EntryPairing, pair_entries};
+use crate::project::schema_users::with_subject;
+use crate::project::stored_baseline::{
+    BaselineKey, BaselineStatus, EntryPairing, RenamedFile, pair_entries,
+};
+use crate::schema::Schema;
 use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -52,8 +56,67 @@ pub(super) fn superseded_keys(
     compute_keys(Some(checked), &results, results.sensitive)
 }
 
+/// The result of [`match_entries`].
+pub(super) struct EntryMatches<'k> {
+    pub(super) pairing: EntryPairing<'k>,
+    /// The keys that only match with the names from before or after a rename, by their index.
+    pub(super) renamed_keys: Vec<(usize, BaselineKey)>,
+}
+
 /// Pairs the `entries` of a file with the `keys` of its diagnostics.
 pub(super) fn match_entries<'k>(
+    entries: &'k [BaselineKey],
+    keys: &[Option<BaselineKey>],
+    file: &ProjectFile,
+    results: &FileDiagnostics<'_>,
+    files: Files<'_>,
+) -> EntryMatches<'k> {
+    let mut pairing = match_with_same_names(entries, keys, file, results);
+    let mut renamed_keys = Vec::new();
+
+    for mut keys in keys_with_stored_names(&pairing, keys, file, results, files) {
+        for (key, entries) in iter::zip(&mut keys, &pairing.entries) {
+            key.take_if(|_| !entries.is_empty());
+        }
+        pairing = pair_the_rest(pairing, keys.clone());
+
+        let keys = keys.into_iter().enumerate().filter_map(|(index, key)| Some((index, key?)));
+        renamed_keys.extend(keys.filter(|(index, _)| !pairing.entries[*index].is_empty()));
+    }
+    EntryMatches { pairing, renamed_keys }
+}
+
+/// Returns the `keys` with the names that the unmatched entries have, if the file's schema has aliases.
+fn keys_with_stored_names(
+    pairing: &EntryPairing<'_>,
+    keys: &[Option<BaselineKey>],
+    file: &ProjectFile,
+    results: &FileDiagnostics<'_>,
+    files: Files<'_>,
+) -> Vec<Vec<Option<BaselineKey>>> {
+    if pairing.unmatched.is_empty() || !pairing.statuses.contains(&BaselineStatus::New) {
+        return Vec::new();
+    }
+    let report = file.checked().map(|checked| &checked.file_check.report);
+    let Some(report) = report.filter(|report| report.has_schema) else { return Vec::new() };
+
+    let parsed = ParsedFile::new(Arc::clone(&report.text), report.file_type);
+    let Some(document) = parsed.document() else { return Vec::new() };
+
+    let for_schema = |schema: &Schema, _| {
+        let names = schema.renamed_names();
+        if !names.has_aliases() {
+            return Vec::new();
+        }
+        let renamed = RenamedFile { document, names, sensitive: file.secret_values() };
+        renamed.keys_with_stored_names(keys, &results.diagnostics, &pairing.unmatched)
+    };
+    with_subject(&file.key, &parsed, files, |subject| {
+        subject.map_schemas(&report.text, Some(document), for_schema).concat()
+    })
+}
+
+fn match_with_same_names<'k>(
     entries: &'k [BaselineKey],
     keys: &[Option<BaselineKey>],
     file: &ProjectFile,

@@ -189,7 +189,8 @@ impl Baselines {
         }
 
         let keys = compute_keys(file.checked(), results, file.secret_values());
-        let mut statuses = match_entries(entries, &keys, file, results).statuses.into_iter();
+        let pairing = match_entries(entries, &keys, file, results, files).pairing;
+        let mut statuses = pairing.statuses.into_iter();
         results.diagnostics.retain_mut(|(_, diagnostic)| match statuses.next() {
             Some(BaselineStatus::Known) => false,
             Some(BaselineStatus::NewIn(runs)) => {

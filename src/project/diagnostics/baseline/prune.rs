@@ -1,6 +1,6 @@
 //! Computes a baseline without what has been fixed. Unlike an [update](super::update), it never records anything.
 
-use super::keys::{compute_keys, match_entries, superseded_keys};
+use super::keys::{EntryMatches, compute_keys, match_entries, superseded_keys};
 use super::update::{BaselineChanges, checked_files, could_find, is_removed};
 use crate::db::{ParsedFile, parent};
 use crate::project::Project;
@@ -115,8 +115,14 @@ fn prune_file<'a>(
     let mut unmatched = Vec::from_iter(entries);
 
     if let Some(results) = project.redacted_diagnostics(file, FixTexts::WithoutSecrets) {
-        let keys = compute_keys(file.checked(), &results, file.secret_values());
-        let pairing = match_entries(entries, &keys, file, &results);
+        let mut keys = compute_keys(file.checked(), &results, file.secret_values());
+        let EntryMatches { pairing, renamed_keys } =
+            match_entries(entries, &keys, file, &results, project.workspace.files());
+
+        // A subject that was only renamed isn't fixed.
+        for (index, key) in renamed_keys {
+            keys[index] = Some(key);
+        }
         paired.extend(zip(keys, pairing.entries));
         unmatched = pairing.unmatched;
     }

@@ -128,7 +128,7 @@ fn compare_file<'a>(
     };
 
     let mut keys = compute_keys(file.checked(), &results, file.secret_values());
-    let pairing = match_entries(entries, &keys, file, &results);
+    let pairing = match_entries(entries, &keys, file, &results, project.workspace.files()).pairing;
     let mut hidden =
         pairing.statuses.iter().filter(|status| **status == BaselineStatus::Known).count();
 

@@ -485,7 +485,50 @@ def rootform_projects(n: Input) -> Files:
     }
 
 
+def old_name(kind: str, old: str, new: str, settings: str = "") -> str:
+    return f'{kind} "{old}" {{\ndeprecated = true\nreplaced_by = "{new}"\n{settings}}}\n'
+
+
+def with_schema(body: str, files: Files) -> Files:
+    config = '[[schema]]\nfiles = ["conf/**"]\npath = "app.schema.hcl"\n'
+    return {CONFIG: config, "app.schema.hcl": f"body {{\n{body}}}\n", **files}
+
+
+def renamed_attributes(n: Input) -> Files:
+    body = n.text('attribute "new#" { required = true }\n' + old_name("attribute", "old#", "new#"))
+    return with_schema(body, {"conf/a.hcl": n.text("old# = 1\n")})
+
+
+def with_backends(files: Files) -> Files:
+    """Adds a schema in which `backend` has become `upstream`, and its `servers` have become `hosts`."""
+    labels = 'label_names = ["name"]\n'
+    hosts = 'attribute "hosts" {}\n' + old_name("attribute", "servers", "hosts")
+    upstream = f'block_header "upstream" {{\n{labels}unique_labels = true\nbody {{\n{hosts}}}\n}}\n'
+    route = f'block_header "route" {{\n{labels}open = true\n}}\n'
+    return with_schema(upstream + old_name("block_header", "backend", "upstream", labels) + route, files)
+
+
+def nested_renames(n: Input) -> Files:
+    """Returns nested blocks whose two types have different bodies, so that each level needs a trial."""
+    refs = 'block_header "group" { ref = block_header.group }\n'
+    refs += old_name("block_header", "section", "group", "ref = block_header.section\n")
+    group = f'block_header "group" {{\nid = "group"\nbody {{\n{refs}}}\n}}\n'
+    section = old_name("block_header", "section", "group", f'id = "section"\nbody {{\n{refs}}}\n')
+    return with_schema(group + section, {"conf/a.hcl": n.text("section {\n") + n.text("}\n")})
+
+
+BACKEND = 'backend "b#" {\n  servers = ["backend.h#"]\n}\n'
+ROUTE = 'route "r#" {\n  to = backend.b#\n}\n'
+
 COUNTED = {
+    "renamed-attributes": Benchmark(renamed_attributes, "lint --fix", size=200, has_fixes=True),
+    "renamed-blocks": Benchmark(
+        lambda n: with_backends({"conf/a.hcl": n.text(BACKEND) + n.text(ROUTE)}), "lint --fix", size=200, has_fixes=True
+    ),
+    "renames-in-files": Benchmark(
+        lambda n: with_backends(n.files("conf/a#.hcl", BACKEND + ROUTE)), "lint --fix", size=50, has_fixes=True
+    ),
+    "nested-renames": Benchmark(nested_renames, "lint --format concise", size=19),
     "rootform-projects": Benchmark(rootform_projects, "lint --format concise", size=20),
     "changed-locks": Benchmark(rootform_projects, f"{HOOK} e#/infra/rootform.lock", size=20),
     "copied-links": Benchmark(copied_links, "lint --format concise", size=200, max_growth=12),

@@ -209,7 +209,8 @@ fn count_errors(dir: &TestDir) -> BTreeMap<String, usize> {
 }
 
 proptest! {
-    #![proptest_config(config())]
+    // Each case runs `rf` five times.
+    #![proptest_config(ProptestConfig { cases: config().cases.div_ceil(3), ..config() })]
 
     #[test]
     fn safe_rename_breaks_nothing(schema in schema(), files in proptest::array::uniform3(file())) {

@@ -166,7 +166,7 @@ impl<'a> ViewBuilder<'a> {
                 self.add_item(&item, &parent, &declared, document);
                 match item {
                     Item::Attribute(attribute) => {
-                        self.read_attribute(&attribute, &parent, document)
+                        self.read_attribute(&attribute, &parent, document);
                     }
                     Item::Block(block) if parent.address.0.len() < MAX_DEPTH => {
                         pending.push(self.read_block(&block, &parent, &declared, document));

@@ -45,7 +45,7 @@ fn check_template(template: &TemplateFile, path: &Path, argument: Span) -> Vec<D
         diagnostics.push(diagnose(condition.span, condition.value));
     });
     for test in useless_tests::find(&tree) {
-        diagnostics.push(diagnose(test.span, test.value).harmless_if(test.is_harmless()));
+        diagnostics.push(diagnose(test.span, test.value).advice_if(test.is_harmless()));
     }
 
     // `contradictory-comparisons` does not read templates.

@@ -65,7 +65,7 @@ impl UselessTest {
                 .label("one of the operands is true for every value")
                 .help("compare with other values, or write `&&` instead of `||`"),
         };
-        diagnostic.harmless_if(self.is_harmless())
+        diagnostic.advice_if(self.is_harmless())
     }
 }
 

@@ -9,12 +9,12 @@ use crate::text::spelled;
 pub(crate) fn invalid_default(span: Span, name: &str, rule: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the default of `{}` breaks its `{rule}`", spelled(name)))
         .help("change the default, or the rule")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an attribute or a block that no file can have in a valid way.
 pub(crate) fn impossible(span: Span, name: &str, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("no file can satisfy the rules of `{}`", spelled(name)))
         .help(reason)
-        .warning()
+        .likely_mistake()
 }

@@ -139,5 +139,5 @@ fn why_lacks_concept(root: &Root, rule: &Key, wanted: &Key) -> Option<String> {
 }
 
 fn selects_nothing(span: Span, message: String) -> Diagnostic {
-    Diagnostic::new(NAME, span, message).label("selects nothing").warning()
+    Diagnostic::new(NAME, span, message).label("selects nothing").likely_mistake()
 }

@@ -38,7 +38,7 @@ pub(crate) fn emission_with_other_nulls(span: Span, block_type: &str, first: Spa
         .label("if one of them is indeterminate, an unset `via` never proves absence")
         .related(first, "first defined here")
         .help("remove one of them, or change its `to` or `via`")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `generate` block that stops at the file at `path`. With `setting`, it would not.

@@ -38,7 +38,7 @@ pub(crate) fn not_evaluated(
 pub(crate) fn does_not_fail(span: Span, address: &str, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{address}` is expected to fail, but cannot"))
         .label(reason)
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports the condition of an `assert` block that needs a `reference` which a plan does not know.

@@ -71,7 +71,7 @@ fn check_action(
         let suggestion = suggest_action(text, &prefix, name, shown_name)?;
         let mut diagnostic = unknown_action(place, text, &suggestion);
         diagnostic.nest_in_instance(&[InstanceKey::Named(suggestion.as_str().into())]);
-        return Some(diagnostic.harmless_if(coverage.has_action(&suggestion)));
+        return Some(diagnostic.advice_if(coverage.has_action(&suggestion)));
     };
 
     let resources = resources?.elements();
@@ -82,7 +82,7 @@ fn check_action(
         return None;
     }
     let diagnostic = inapplicable_action(place, text, definition.scope);
-    Some(diagnostic.harmless_if(coverage.has_action_for_buckets(text, definition.scope)))
+    Some(diagnostic.advice_if(coverage.has_action_for_buckets(text, definition.scope)))
 }
 
 fn unknown_action(place: PolicyPlace, action: &str, suggestion: &str) -> Diagnostic {

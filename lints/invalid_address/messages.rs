@@ -88,20 +88,20 @@ pub(crate) fn undefined_import(span: Span, address: &str) -> Diagnostic {
     let message = format!("the imported resource `{address}` is not defined");
     Diagnostic::new(NAME, span, message)
         .help("define it, or run `plan` with `-generate-config-out`")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an import into a called module that does not define the resource or the call `address`.
 pub(crate) fn undefined_import_in_module(span: Span, address: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the import needs `{address}`, which is not defined"))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an import into an instance that the resource or call `address` does not have, for a `reason`.
 pub(crate) fn missing_import_instance(span: Span, address: &str, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{address}` does not have the instance of this import"))
         .label(reason)
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a value such as `var.name` in a `moved` or `removed` block. This is a warning, since OpenTofu accepts it.
@@ -110,7 +110,7 @@ pub(crate) fn not_in_state(span: Span, block_type: &str) -> Diagnostic {
         .help(format!(
             "variables and local values are not in the state, so they need no `{block_type}` block"
         ))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a provider that a child module looks for at the `implied` address, although a caller has another `source`.
@@ -130,7 +130,7 @@ pub(crate) fn source_not_inherited(
     .help(format!(
         "add `{name} = {{ source = \"{source}\" }}` to `required_providers` in this module"
     ))
-    .warning()
+    .likely_mistake()
 }
 
 /// Reports a provider that is passed to a module in place of the `expected` provider. This is a warning, since
@@ -139,5 +139,5 @@ pub(crate) fn other_provider(span: Span, expected: &str, passed: &str) -> Diagno
     let message = format!("the module expects the provider `{expected}`, not `{passed}`");
     Diagnostic::new(NAME, span, message)
         .help("give both names the same `source` in `required_providers`")
-        .warning()
+        .likely_mistake()
 }

@@ -132,6 +132,6 @@ pub(crate) fn unknown_type(
             let fix = Fix::rename(name.span, &format!("\"{suggestion}\"")).suggesting(suggestion);
             diagnostic.fix(fix).given(Assumptions::TYPO)
         }
-        None => diagnostic.warning(),
+        None => diagnostic.likely_mistake(),
     }
 }

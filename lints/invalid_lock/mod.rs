@@ -68,7 +68,7 @@ fn check_source(selection: &Selection, context: &LockContext<'_>) -> Option<Diag
                 .help(format!("if it was moved, run `{update} PATH`; otherwise, run `{remove}`"))
         }
     };
-    Some(diagnostic.warning())
+    Some(diagnostic.likely_mistake())
 }
 
 /// Reports a `selection` whose version isn't the one that a manifest has at `location`. `adjective` describes that copy.

@@ -27,7 +27,7 @@ pub(super) fn check(context: &LockContext<'_>, out: &mut Vec<Diagnostic>) {
             let message =
                 format!("`{name}` is replaced, but no dialect with that name is selected");
             let help = "remove this item, or select the dialect with `rootform add dialects PATH --replace`";
-            out.push(Diagnostic::new(NAME, span, message).help(help).warning());
+            out.push(Diagnostic::new(NAME, span, message).help(help).likely_mistake());
         }
     }
 }

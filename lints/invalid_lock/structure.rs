@@ -115,7 +115,7 @@ impl<'a> StructureChecker<'a> {
                 if !missing.is_empty() {
                     let message = format!("missing {}", listed(&missing, "and"));
                     let diagnostic = Diagnostic::new(NAME, opening_brace(value), message);
-                    self.out.push(diagnostic.with_subjects(missing).warning());
+                    self.out.push(diagnostic.with_subjects(missing).likely_mistake());
                 }
             }
             (Shape::OneOf(fields), Kind::Object(properties)) => {
@@ -144,7 +144,9 @@ impl<'a> StructureChecker<'a> {
                     let message =
                         "expected a host and a path, without a scheme, credentials, or a digest";
                     self.out.push(
-                        Diagnostic::new(NAME, value.span, message).quoting_no_secret().warning(),
+                        Diagnostic::new(NAME, value.span, message)
+                            .quoting_no_secret()
+                            .likely_mistake(),
                     );
                 }
             }
@@ -176,7 +178,7 @@ impl<'a> StructureChecker<'a> {
             properties.iter().map(|it| (it.name.value(self.text), it.name.span)).collect();
         for_each_twice(&names, |name, first, span| {
             let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already set"));
-            self.out.push(diagnostic.related(first, "first set here").warning());
+            self.out.push(diagnostic.related(first, "first set here").likely_mistake());
         });
 
         let mut known: Vec<&str> = fields.iter().map(|(name, _)| *name).collect();
@@ -190,8 +192,9 @@ impl<'a> StructureChecker<'a> {
             let intended = similar_name(name, &known);
             known.retain(|field| Some(*field) != intended);
             let diagnostic = Diagnostic::new(NAME, *span, format!("unknown field `{name}`"));
-            self.out
-                .push(diagnostic.help(intended.map_or(expected.clone(), did_you_mean)).warning());
+            self.out.push(
+                diagnostic.help(intended.map_or(expected.clone(), did_you_mean)).likely_mistake(),
+            );
         }
         known
     }
@@ -204,7 +207,7 @@ impl<'a> StructureChecker<'a> {
         for_each_twice(&names, |name, first, span| {
             has_repetition = true;
             let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already listed"));
-            self.out.push(diagnostic.related(first, "first listed here").warning());
+            self.out.push(diagnostic.related(first, "first listed here").likely_mistake());
         });
         // Removing the repetition may restore the order.
         if has_repetition {
@@ -214,7 +217,7 @@ impl<'a> StructureChecker<'a> {
         if let Some([(earlier, _), (name, span)]) = names.array_windows().find(|[a, b]| a.0 > b.0) {
             let diagnostic =
                 Diagnostic::new(NAME, *span, format!("`{name}` must come before `{earlier}`"));
-            self.out.push(diagnostic.help("sort the list by name").warning());
+            self.out.push(diagnostic.help("sort the list by name").likely_mistake());
         }
     }
 
@@ -235,7 +238,7 @@ impl<'a> StructureChecker<'a> {
     }
 
     fn report(&mut self, span: Span, message: String) {
-        self.out.push(Diagnostic::new(NAME, span, message).warning());
+        self.out.push(Diagnostic::new(NAME, span, message).likely_mistake());
     }
 }
 

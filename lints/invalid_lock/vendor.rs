@@ -33,7 +33,7 @@ pub(super) fn check(top: &Value, context: &LockContext<'_>, out: &mut Vec<Diagno
         }
 
         let help = format!("run `rootform vendor {}s` in the directory of the lock", family(kind));
-        out.extend(found.into_iter().map(|diagnostic| diagnostic.help(&help).warning()));
+        out.extend(found.into_iter().map(|diagnostic| diagnostic.help(&help).likely_mistake()));
     }
 }
 

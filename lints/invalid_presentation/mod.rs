@@ -190,7 +190,9 @@ impl PresentationChecker<'_> {
     fn report_violation(&mut self, span: Span, violation: Violation) {
         self.out.push(match violation {
             Violation::OfRootform(message) => Diagnostic::new(NAME, span, message),
-            Violation::OfJsonSchema(message) => Diagnostic::new(NAME, span, message).warning(),
+            Violation::OfJsonSchema(message) => {
+                Diagnostic::new(NAME, span, message).likely_mistake()
+            }
         });
     }
 

@@ -34,7 +34,7 @@ pub(crate) fn constraint(span: Span, reason: String) -> Diagnostic {
 pub(crate) fn contradictory(span: Span, constraint: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("no version satisfies `{}`", text::shorten(constraint)))
         .help("change or remove a clause, since all of them must hold")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a version without an operator. `inner` is the span of its text.

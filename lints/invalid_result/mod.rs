@@ -79,7 +79,7 @@ fn check_provider_links(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
         )
         .related(path.span, "Rootform follows a reference here, but never reads a value")
         .help(format!("remove {settings}"));
-        out.push(diagnostic.harmless());
+        out.push(diagnostic.advice());
     }
 }
 

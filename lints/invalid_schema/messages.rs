@@ -141,14 +141,14 @@ pub(crate) fn unknown_sibling_block(span: Span, name: &str, candidates: &[&str])
 pub(crate) fn misspelled_replacement(span: Span, name: &str, declared: &str) -> Diagnostic {
     error(span, format!("unknown replacement `{name}` in this body"))
         .help(did_you_mean(declared))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `replaced_by` that has no effect.
 pub(crate) fn replacement_without_deprecation(span: Span) -> Diagnostic {
     error(span, "`replaced_by` has no effect without `deprecated`")
         .help("add `deprecated = true`")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `replaced_by` that names a block.
@@ -174,14 +174,14 @@ pub(crate) fn unknown_variable(span: Span, name: &str) -> Diagnostic {
 pub(crate) fn function_in_condition(span: Span, name: &str) -> Diagnostic {
     let message =
         format!("this condition is not checked: `rf` does not evaluate the function `{name}`");
-    error(span, message).help("use `min`, `max` or `pattern` instead").warning()
+    error(span, message).help("use `min`, `max` or `pattern` instead").likely_mistake()
 }
 
 /// Reports a condition that does not depend on the value.
 pub(crate) fn without_self(span: Span) -> Diagnostic {
     error(span, "this condition does not use `self`, so its result is always the same")
         .help(CONDITION_HELP)
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a condition that does not evaluate to a boolean, with the `reason` if it is known.
@@ -241,7 +241,7 @@ pub(crate) fn duplicate(span: Span, noun: &str, name: &str, first: Option<Span>)
 pub(crate) fn ignored_duplicate(span: Span, noun: &str, name: &str, first: Span) -> Diagnostic {
     duplicate(span, noun, name, Some(first))
         .help("remove this one; it is ignored, and an error in later drafts")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `label_names` list whose length differs from the number of `label` blocks.

@@ -30,6 +30,6 @@ pub(super) fn check(document: Document<'_>, _: FileType, out: &mut Vec<Diagnosti
             .label("the markers and both versions become part of the string")
             .help("keep one version and remove the conflict markers")
             .quoting_no_secret();
-        out.push(diagnostic.warning());
+        out.push(diagnostic.likely_mistake());
     }
 }

@@ -37,7 +37,7 @@ pub(crate) fn foreign_function(span: Span, name: &str, position: &str) -> Diagno
     Diagnostic::new(NAME, span, format!("a template cannot call `{name}`, used at `{position}`"))
         .with_subjects([name])
         .help("call it here, and pass the result as a variable")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `generate` block of Terragrunt whose code Terraform cannot parse.

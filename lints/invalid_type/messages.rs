@@ -150,7 +150,7 @@ pub(crate) fn computed_default(span: Span) -> Diagnostic {
 pub(crate) fn optional_in_nomad(span: Span) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "optional attributes need Nomad 2.1")
         .help("for an older release, remove `optional`, and set the attribute to `null` where it has no value");
-    diagnostic.harmless()
+    diagnostic.advice()
 }
 
 /// Reports `optional(…)` in a template that allows releases of Packer without it.

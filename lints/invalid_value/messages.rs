@@ -132,5 +132,5 @@ fn too_early(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
         .label("Nomad only fills this in at runtime")
         .help("use a `variable`, or compute the value in a `template` block")
-        .warning()
+        .likely_mistake()
 }

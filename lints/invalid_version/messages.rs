@@ -73,7 +73,7 @@ pub(crate) fn excluded_lock(
     let message = format!(
         "the locked version {locked} of provider `{provider}` does not satisfy `{constraint}`"
     );
-    Diagnostic::new(NAME, span, message).help_with_command("run", "init -upgrade").warning()
+    Diagnostic::new(NAME, span, message).help_with_command("run", "init -upgrade").likely_mistake()
 }
 
 /// Reports a constraint that only allows versions before `first`, to which the run upgrades.

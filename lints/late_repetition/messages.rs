@@ -11,7 +11,7 @@ pub(crate) fn count(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`count` is only known after apply")
         .label(LABEL)
         .help("use a value known at plan time, like a `bool` variable")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `for_each` whose keys depend on a resource that the same plan creates.
@@ -19,7 +19,7 @@ pub(crate) fn keys(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the keys of `for_each` are only known after apply")
         .label(LABEL)
         .help("use a map with static keys and move the computed parts to its values")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports the `id` of an import that depends on a resource that the same plan creates.
@@ -27,5 +27,5 @@ pub(crate) fn import_id(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the `id` of the import is only known after apply")
         .label(LABEL)
         .help("write the ID, or read it with a data source")
-        .warning()
+        .likely_mistake()
 }

@@ -79,5 +79,5 @@ pub(crate) fn too_many_instances(span: Span, max: usize) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the stack generates more than {max} units and stacks"))
         .label("none of them is checked")
         .help("split it into several stacks")
-        .warning()
+        .likely_mistake()
 }

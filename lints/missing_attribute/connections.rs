@@ -34,7 +34,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
             let example = host_example(context.schema(resource.declaration));
             let diagnostic =
                 messages::missing(connection.header(), "host", Some("connection"), &example);
-            let severity = Severity::warning_if(context.is_legacy());
+            let severity = Severity::likely_mistake_if(context.is_legacy());
             context.report(connection.file, diagnostic.at_most(severity));
         }
     }

@@ -81,7 +81,10 @@ fn compare(keys: &AttributeNames, attributes: &AttributeNames, context: &ModuleC
         };
 
         let message = format!("the key `{name}` has no `attribute` block");
-        context.report_value(key, Diagnostic::new(NAME, key.span, message).help(help).warning());
+        context.report_value(
+            key,
+            Diagnostic::new(NAME, key.span, message).help(help).likely_mistake(),
+        );
     }
 
     for (name, attribute) in unused {
@@ -89,7 +92,7 @@ fn compare(keys: &AttributeNames, attributes: &AttributeNames, context: &ModuleC
         let diagnostic = Diagnostic::new(NAME, attribute.span, message).help(format!(
             "remove the `attribute` block for `{name}`: items can have it without one"
         ));
-        context.report_value(attribute, diagnostic.warning());
+        context.report_value(attribute, diagnostic.likely_mistake());
     }
 }
 

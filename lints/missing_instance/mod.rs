@@ -132,7 +132,7 @@ fn check_conditions(
             .label(format!("`{address}[0]` does not exist"))
             .related_at(count_location, "`count` is set here")
             .help(format!("guard this reference with `{count_condition}`"));
-        return Some(diagnostic.warning());
+        return Some(diagnostic.likely_mistake());
     }
 
     if scenarios.has_instance_when_needed(target, user) {
@@ -154,7 +154,7 @@ fn check_conditions(
             "guard this reference with `{missing_condition}`, \
              or use `one({address}[*]{attribute})` to get `null` instead"
         ));
-    Some(diagnostic.warning())
+    Some(diagnostic.likely_mistake())
 }
 
 /// Checks whether a validation ties a variable in one of the `guards` to another variable. A chain of such validations

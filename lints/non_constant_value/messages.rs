@@ -38,7 +38,7 @@ pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
 pub(crate) fn replaced_at_init(span: Span, name: &str) -> Diagnostic {
     only_in_opentofu(span, name)
         .help("`init -backend-config` already replaces this setting, so you can remove it here")
-        .unconfirmed()
+        .caution()
 }
 
 /// Reports a computed setting of a backend.
@@ -47,5 +47,5 @@ pub(crate) fn only_in_opentofu(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
         .label("only OpenTofu 1.8 and later evaluate this")
         .help("set it with `init -backend-config`, or move the block to a `*.tofu` file")
-        .warning()
+        .likely_mistake()
 }

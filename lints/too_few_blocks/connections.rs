@@ -40,7 +40,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         let diagnostic = Diagnostic::new(NAME, provisioner.header(), message)
             .label("the apply fails when the provisioner runs")
             .help(format!("add `connection {{ {host} }}` to `{address}`"));
-        context.report(provisioner.file, diagnostic.warning());
+        context.report(provisioner.file, diagnostic.likely_mistake());
     }
 }
 

@@ -58,7 +58,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<UnitDiagnostic>) 
 
         // Only a link with a `match` block reads `identity`.
         let is_harmless = linked.rule.has_endpoint && !linked.has_link_with_match;
-        let diagnostic = undeclared_endpoint(&name.name, &linked, context).harmless_if(is_harmless);
+        let diagnostic = undeclared_endpoint(&name.name, &linked, context).advice_if(is_harmless);
         out.push(UnitDiagnostic::new(linked.file, diagnostic));
     }
 }

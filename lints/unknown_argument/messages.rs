@@ -15,8 +15,8 @@ pub(crate) fn ignored_by(directory: &str) -> String {
 
 /// Reports a value for a variable that is not declared. This is a warning, since the tool ignores the value.
 pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).warning();
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name)))
+        .likely_mistake();
     match suggestion {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help("declare the variable or remove the value"),
@@ -26,7 +26,7 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
 /// Like [`ignored`], for a value in a variable file or in `inputs`. Without a similar name, it is usually left over,
 /// or meant for another module.
 pub(crate) fn ignored_input(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
-    ignored(span, name, suggestion).harmless_if(suggestion.is_none())
+    ignored(span, name, suggestion).advice_if(suggestion.is_none())
 }
 
 /// Reports an argument in an example that the module in `directory` does not have.
@@ -37,7 +37,7 @@ pub(crate) fn unknown_in_example(
     suggestion: Option<&str>,
 ) -> Diagnostic {
     let message = format!("the module in `{directory}` has no variable `{}`", spelled(name));
-    let diagnostic = Diagnostic::new(NAME, span, message).warning();
+    let diagnostic = Diagnostic::new(NAME, span, message).likely_mistake();
     match suggestion {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help("update the example, with its `source` and its version"),

@@ -108,8 +108,8 @@ fn check_variable_files(context: &ModuleContext<'_>, budget: &mut SuggestionBudg
             // Terraform only warns about an unknown variable in a `*.tfvars` file. Without a similar name, the value
             // is usually left over, or meant for another module.
             let is_typo = diagnostic.assumptions.intersects(Assumptions::TYPO);
-            let warning = diagnostic.warning();
-            context.report(file_id, warning.harmless_if(!is_typo));
+            let warning = diagnostic.likely_mistake();
+            context.report(file_id, warning.advice_if(!is_typo));
         }
     }
 }

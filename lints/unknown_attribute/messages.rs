@@ -233,7 +233,7 @@ pub(crate) fn dropped_in_value(value: Span, path: &str, suggestion: &str) -> Dia
 }
 
 fn dropped(span: Span, path: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).warning()
+    Diagnostic::new(NAME, span, format!("unknown attribute `{path}` is ignored")).likely_mistake()
 }
 
 /// Reports an attribute with the name of a block type. `example` shows how to write the block.
@@ -282,6 +282,6 @@ pub(crate) fn backend_setting(
     );
     match suggestion {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
-        None => diagnostic.warning(),
+        None => diagnostic.likely_mistake(),
     }
 }

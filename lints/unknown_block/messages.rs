@@ -37,7 +37,7 @@ pub(crate) fn dynamic_in_driver_config(name: &Name<'_>, label: &str) -> Diagnost
         .help(format!(
             "write each `{label}` block out, or use `{label} = [for item in … : {{ … }}]`"
         ))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a block with the name of an attribute.
@@ -100,7 +100,7 @@ pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
 pub(crate) fn import_in_called_module(span: Span, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`import` block in a child module: {reason}"))
         .help("move it to the root module")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an unknown block type. Without a `suggestion`, this is only a warning, since a newer version of
@@ -114,6 +114,6 @@ pub(crate) fn unknown_type(
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match suggestion {
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
-        None => diagnostic.warning(),
+        None => diagnostic.likely_mistake(),
     }
 }

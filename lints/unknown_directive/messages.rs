@@ -38,14 +38,14 @@ pub(crate) fn unknown(
 pub(crate) fn guessed(span: Span, directive: &str, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("this comment does not suppress `{name}`"))
         .help(format!("write `# rf-lint: {directive}({name})`"))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a comment that tries to turn off the formatter in another syntax.
 pub(crate) fn guessed_skip(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "this comment does not turn off the formatter")
         .help(SKIP_HELP)
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an unknown directive that is similar to `schema`. There is no fix, since the path may be
@@ -114,12 +114,12 @@ pub(crate) fn too_late(span: Span, directive: &str) -> Diagnostic {
 pub(crate) fn misplaced_skip(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`rf-fmt: skip` has no effect here")
         .help("move it directly above an attribute, a block or a key, or to the end of its line")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `rf-fmt: skip` in JSON.
 pub(crate) fn skip_in_json(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`rf-fmt: skip` has no effect in JSON")
         .help("remove it, and use `exclude` in `rf-lint.toml` to skip the file")
-        .warning()
+        .likely_mistake()
 }

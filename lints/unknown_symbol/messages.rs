@@ -71,7 +71,7 @@ pub(crate) fn fragment(span: Span, variable: &str, local: Option<&str>) -> Diagn
     Diagnostic::new(NAME, span, message)
         .help("is `variables.tf` missing? if this directory is a module of its own, declare the variables")
         .help_if_any(local.map(did_you_mean))
-        .warning()
+        .likely_mistake()
 }
 
 /// Changes the diagnostic for a name in a Nomad job, if the file at `part` declares it.
@@ -80,7 +80,7 @@ pub(crate) fn in_part_of_job(mut diagnostic: Diagnostic, part: &str) -> Diagnost
     let help = format!(
         "`{part}` declares it, but Nomad only reads one file; unless a script joins them, move it here"
     );
-    diagnostic.help(help).unconfirmed()
+    diagnostic.help(help).caution()
 }
 
 /// Completes the diagnostic of a probable typo. It has no fix, since an unknown part of the module may
@@ -90,7 +90,7 @@ pub(crate) fn probable_typo(diagnostic: Diagnostic, suggestion: &str) -> Diagnos
         .label("not defined in the files that could be read")
         .help(did_you_mean(suggestion))
         .given(Assumptions::TYPO)
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a definition that is only in override files.
@@ -155,14 +155,14 @@ pub(crate) fn renamed_source(span: Span, name: &str, new_names: &[&str]) -> Diag
 
     Diagnostic::new(NAME, span, format!("no build has a source named `{name}`"))
         .help(format!("use the name that it gets in the build: {}", listed(&new_names, "or")))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a provider that a `run` block passes to its module, but that its file does not define.
 pub(crate) fn provider_of_test(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("unknown provider configuration `{name}`"))
         .help("add a `provider` or `mock_provider` block to this file")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a `generate` block of Terragrunt whose code uses a name that the module does not define.

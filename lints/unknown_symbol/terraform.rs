@@ -69,7 +69,7 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Suggesti
             SymbolVerdict::ProbablyUndefined => unknown_reference(reference)
                 .label("not defined, unless an ignored file is generated here")
                 .help_if_any(how_to_define_or_generate(symbol, module))
-                .warning(),
+                .likely_mistake(),
             SymbolVerdict::MayBeDefined => continue,
         };
         report_with_severity_of_place(context, file, diagnostic);
@@ -173,7 +173,7 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut SuggestionBu
             let diagnostic = diagnostic.fix_from_help(removal.map(|span| [Edit::delete(span)]));
 
             // In `depends_on`, Terraform accepts an output that does not exist.
-            let severity = Severity::warning_if(
+            let severity = Severity::likely_mistake_if(
                 output_use.is_dependency
                     || is_in_optional_branch(context, output_use.file, output.span),
             );
@@ -234,7 +234,7 @@ fn check_test_targets(context: &ModuleContext<'_>, budget: &mut SuggestionBudget
                 && module.severity_if_missing(symbol.name()).is_some()
             {
                 let undefined = UndefinedReference { context, file, reference };
-                context.report(file, unknown_with_suggestion(&undefined, budget).warning());
+                context.report(file, unknown_with_suggestion(&undefined, budget).likely_mistake());
             }
         }
     }

@@ -56,7 +56,7 @@ pub(crate) fn only_in_source(diagnostic: Diagnostic, dialect: &str) -> Diagnosti
 pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, replacement: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))
         .suggest_edit(similar, Edit::replace(name.span, replacement))
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a symbol that its `dialect` does not define. `kind` is a noun such as "concept", and

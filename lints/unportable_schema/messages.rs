@@ -9,5 +9,5 @@ pub(crate) fn mixed_drafts(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "hcl-schema ignores the draft of an imported schema")
         .label("this schema has another draft")
         .help("give both schemas the same `__schema`")
-        .harmless()
+        .advice()
 }

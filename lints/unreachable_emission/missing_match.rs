@@ -43,7 +43,7 @@ pub(super) fn check(target: &LinkTarget<'_>, context: &RootContext<'_>) -> Optio
         .related_at(other_link, "this link has one")
         .help("add a `match` block, so that it also resolves from a state or a literal value")
         .fix_if_any(document.and_then(|document| copy_match(link, &others, document)))
-        .unconfirmed();
+        .caution();
     Some(UnitDiagnostic::new(file, diagnostic))
 }
 

@@ -15,7 +15,7 @@ pub(crate) fn not_constant(span: Span) -> Diagnostic {
 pub(crate) fn no_copy(span: Span, url: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("no local copy of `{url}`"))
         .help("add the URL to `[schema-map]` in `rf-lint.toml`; `rf` does not download schemas")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports a schema that cannot be read. `error` says why.
@@ -46,7 +46,7 @@ pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
 /// local copy. `help` is the help for that import.
 pub(crate) fn partly_checked(span: Span, path: &str, help: Option<&str>) -> Diagnostic {
     let message = format!("only a part of this file is checked: an import of `{path}` is missing");
-    let diagnostic = Diagnostic::new(NAME, span, message).warning();
+    let diagnostic = Diagnostic::new(NAME, span, message).likely_mistake();
     match help {
         Some(help) => diagnostic.help(help),
         None => diagnostic,

@@ -15,5 +15,5 @@ pub(crate) fn unskipped_operand(span: Span, result: bool, reason: &str) -> Diagn
     )
     .label(reason)
     .help(format!("write `({conditional})` instead of `a {operator} b`"))
-    .warning()
+    .likely_mistake()
 }

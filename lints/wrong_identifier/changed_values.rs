@@ -187,7 +187,7 @@ impl<'a> ChangeChecker<'a> {
         let mut diagnostic = Diagnostic::new(NAME, variables, message)
             .quoting_no_secret()
             .help(format!("if the template reads `{from}`, use `{to}` to keep the value"))
-            .unconfirmed();
+            .caution();
         diagnostic.set_provider(provider);
         diagnostic.refuse_fix(UpgradeRefusal::CodeInTemplate);
         diagnostic
@@ -241,7 +241,7 @@ impl<'a> ChangeChecker<'a> {
         if let Some(root) = &self.uncertain_root {
             let root = self.context.files().shown_directory(root).with_slashes();
             diagnostic.withhold_fix(MigrationRefusal::MayHaveNewValue { root, major: self.major });
-            diagnostic = diagnostic.unconfirmed();
+            diagnostic = diagnostic.caution();
         } else if let Err(refusal) = self.check_fixable(read, origins) {
             diagnostic.withhold_fix(refusal);
         }

@@ -104,6 +104,6 @@ impl<'a> ContextLink<'a> {
                 "change its context or its `to`; if it's deliberate, {}",
                 how_to_allow(file, context.texts)
             ))
-            .unconfirmed()
+            .caution()
     }
 }

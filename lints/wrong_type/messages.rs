@@ -47,7 +47,7 @@ pub(crate) fn list_as_text(span: Span, name: &str) -> Diagnostic {
     mismatch(span, name, "expected a string, found a list", None)
         .label("the module gets this list as text in JSON")
         .help("select one element, or write `jsonencode(…)` if that is intended")
-        .warning()
+        .likely_mistake()
 }
 
 /// Reports an input of a Terragrunt unit whose text Terraform cannot parse.
@@ -71,5 +71,5 @@ pub(crate) fn unparsable_input(span: Span, name: &str, is_string: bool) -> Diagn
 pub(crate) fn bare_word(span: Span, word: &str, literal: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{word}` is read as the name of a variable"))
         .fix(Fix::risky(format!("write `{literal}`"), [Edit::replace(span, literal)]))
-        .warning()
+        .likely_mistake()
 }

@@ -68,7 +68,7 @@ impl Severity {
         if is_certain { Self::Error } else { Self::LikelyMistake }
     }
 
-    pub(crate) const fn warning_if(is_uncertain: bool) -> Self {
+    pub(crate) const fn likely_mistake_if(is_uncertain: bool) -> Self {
         Self::error_if(!is_uncertain)
     }
 }

@@ -131,26 +131,32 @@ impl Diagnostic {
 
     /// Lowers it to a [likely mistake](Severity::LikelyMistake), because the tool may accept the code.
     #[must_use]
-    pub(crate) fn warning(self) -> Self {
+    pub(crate) fn likely_mistake(self) -> Self {
         self.at_most(Severity::LikelyMistake)
+    }
+
+    /// Lowers it to a [likely mistake](Self::likely_mistake) if the condition holds.
+    #[must_use]
+    pub(crate) fn likely_mistake_if(self, condition: bool) -> Self {
+        if condition { self.likely_mistake() } else { self }
     }
 
     /// Lowers it to a [caution](Severity::Caution), because `rf` lacks the knowledge to call the code a mistake.
     #[must_use]
-    pub(crate) fn unconfirmed(self) -> Self {
+    pub(crate) fn caution(self) -> Self {
         self.at_most(Severity::Caution)
     }
 
     /// Lowers it to [advice](Severity::Advice), because the code probably does what its author meant.
     #[must_use]
-    pub(crate) fn harmless(self) -> Self {
+    pub(crate) fn advice(self) -> Self {
         self.at_most(Severity::Advice)
     }
 
-    /// Makes it [harmless](Self::harmless) if the condition holds.
+    /// Lowers it to [advice](Self::advice) if the condition holds.
     #[must_use]
-    pub(crate) fn harmless_if(self, condition: bool) -> Self {
-        if condition { self.harmless() } else { self }
+    pub(crate) fn advice_if(self, condition: bool) -> Self {
+        if condition { self.advice() } else { self }
     }
 
     /// Lowers the severity to `severity`, unless it is lower already.

@@ -64,7 +64,7 @@ pub(super) fn check(document: Document<'_>, has_schema: bool) -> Vec<Diagnostic>
         problems.retain(|it| !unevaluated.iter().any(|part| part.covers(it.diagnostic.span)));
         for diagnostic in problems.into_iter().map(|problem| problem.into_diagnostic(true)) {
             // HCL 1 doesn't evaluate what is in a string.
-            diagnostics.push(if *may_be_hcl1 { diagnostic.unconfirmed() } else { diagnostic });
+            diagnostics.push(if *may_be_hcl1 { diagnostic.caution() } else { diagnostic });
         }
     }
 

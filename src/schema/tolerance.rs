@@ -24,6 +24,6 @@ bitflags::bitflags! {
 
 impl Tolerances {
     pub(super) fn severity_of(self, mistake: Self) -> Severity {
-        Severity::warning_if(self.intersects(mistake))
+        Severity::likely_mistake_if(self.intersects(mistake))
     }
 }

@@ -125,7 +125,7 @@ impl<'a> ObjectKeys<'a> {
     pub(super) fn full_diagnostics(&self) -> Vec<Diagnostic> {
         let diagnostics = self.repeated.iter().map(|key| {
             let is_harmless = have_same_value([key.first_span, key.span], self.tokens, self.text);
-            key.diagnostic().harmless_if(is_harmless)
+            key.diagnostic().advice_if(is_harmless)
         });
         within_limit(diagnostics, identity)
     }

@@ -7,7 +7,7 @@ mod targets;
 mod user_functions;
 
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::{
     self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, NameDefiner, ReferenceForm,
     RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules, functions,
@@ -164,7 +164,7 @@ impl ToolRules for BakeRules {
         Box::new(move |item, diagnostic| {
             let Some(item) = item else { return Some(diagnostic) };
             let may_be_accepted = may_be_accepted(&diagnostic, item, &called_functions);
-            Some(diagnostic.at_most(Severity::warning_if(may_be_accepted)))
+            Some(diagnostic.likely_mistake_if(may_be_accepted))
         })
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, attribute: TableItem<'a>
         let mut platforms = text.split(',').filter(|platform| !platform.is_empty());
         if let Some(diagnostic) = platforms.find_map(|platform| check_platform(platform, span)) {
             // Another target or file can replace the value.
-            checker.report(attribute, diagnostic.warning());
+            checker.report(attribute, diagnostic.likely_mistake());
         }
     }
 }

@@ -94,7 +94,7 @@ pub(super) fn check_inheritance(checker: &mut TableChecker<'_>) {
     for cycle in find_cycles(ids, |id| parents[id].iter().copied()) {
         let addresses = checker.names.addresses(&cycle.vertices);
         let diagnostic = reference_cycle::cycle(cycle.edge, &addresses);
-        checker.report(checker.defining_item(cycle.vertices[0]), diagnostic.warning());
+        checker.report(checker.defining_item(cycle.vertices[0]), diagnostic.likely_mistake());
     }
 }
 

@@ -94,7 +94,7 @@ fn check_labels<'a>(checker: &mut TableChecker<'a>, group: TableItem<'a>, kind: 
             let definition = format!("declare `{noun} \"{}\" {{ … }}` in {parent}", spelled(&name));
             let diagnostic = unknown_name(attribute, span, noun, &name, suggestion)
                 .help_if_any(suggestion.is_none().then_some(definition));
-            checker.report(attribute, diagnostic.warning());
+            checker.report(attribute, diagnostic.likely_mistake());
         }
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn filter<'a>(checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
 
     Box::new(move |_, diagnostic| match diagnostic.lint {
         too_few_blocks::NAME | unused_definition::NAME if is_part => None,
-        unknown_symbol::NAME if is_part => Some(diagnostic.unconfirmed()),
+        unknown_symbol::NAME if is_part => Some(diagnostic.caution()),
         _ => Some(diagnostic),
     })
 }

@@ -239,7 +239,7 @@ fn check_filter_entries<'a>(
             );
             diagnostic = diagnostic.help_if_any(Some(help));
         }
-        checker.report(filter, diagnostic.warning());
+        checker.report(filter, diagnostic.likely_mistake());
     }
 }
 

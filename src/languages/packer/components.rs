@@ -1,7 +1,7 @@
 //! The provisioners, post-processors, builders and data sources that are built into Packer.
 
 use crate::diagnostic::omission::{OmissionKind, OmissionReason};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::messages::{
     attribute_group, conflicting_attributes, deprecated_block, invalid_label, missing_attribute,
@@ -55,7 +55,7 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
     // Packer does not read a step that it skips.
     let may_be_skipped = block.attribute("only").is_some() || block.attribute("except").is_some();
     for diagnostic in diagnostics {
-        checker.report_structure(block, diagnostic.at_most(Severity::warning_if(may_be_skipped)));
+        checker.report_structure(block, diagnostic.likely_mistake_if(may_be_skipped));
     }
 }
 
@@ -103,7 +103,7 @@ fn report_misspelled_component(
         checker.similar_name_budget.similar_name(&label.text, built_in_names.into_iter())
     {
         let diagnostic = invalid_label::unknown_type(label, block.name(), Some(suggestion));
-        checker.report_structure(block, diagnostic.warning());
+        checker.report_structure(block, diagnostic.likely_mistake());
     }
 }
 

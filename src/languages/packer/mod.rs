@@ -203,7 +203,7 @@ impl ToolRules for PackerRules {
                 && item.is_some_and(|item| is_unused_source(item.top(), &used_sources));
 
             let may_be_in_other_part = is_fragment && diagnostic.lint == unknown_symbol::NAME;
-            Some(diagnostic.at_most(Severity::warning_if(is_overlooked || may_be_in_other_part)))
+            Some(diagnostic.likely_mistake_if(is_overlooked || may_be_in_other_part))
         })
     }
 }

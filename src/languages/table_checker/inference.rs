@@ -161,7 +161,7 @@ impl<'a> TableChecker<'a> {
             return;
         }
 
-        let severity = Severity::warning_if(self.may_not_be_generated(attribute));
+        let severity = Severity::likely_mistake_if(self.may_not_be_generated(attribute));
         for problem in problems {
             // These tools evaluate each value with all inputs.
             let is_evaluated = true;

@@ -28,7 +28,7 @@ impl<'a> TableChecker<'a> {
         }
 
         let failures = self.validate(default.top(), &value, default.span());
-        self.report_in(default.file, failures.into_iter().map(Diagnostic::warning));
+        self.report_in(default.file, failures.into_iter().map(Diagnostic::likely_mistake));
     }
 
     /// Returns a diagnostic at `span` for each validation of a variable that rejects a value.

@@ -40,7 +40,7 @@ impl ProjectFile {
             .map(|diagnostic| match settings.levels.of(&diagnostic) {
                 // Nothing shows that anyone passes the file. Syntax errors have a fixed level otherwise.
                 _ if self.purpose == FilePurpose::Ignored(Loading::OnRequest) => {
-                    (Level::Warn, diagnostic.unconfirmed())
+                    (Level::Warn, diagnostic.caution())
                 }
                 Level::Warn if diagnostic.is_overflow() => (Level::Deny, diagnostic),
                 level => (level, diagnostic),
@@ -189,11 +189,11 @@ fn for_newer_tool(mut diagnostic: Diagnostic) -> Diagnostic {
     // A name that resembles no known one was probably added in that release.
     let is_about_name = diagnostic.lint_has(LintTrait::ReportsUnknownNames);
     let is_typo = diagnostic.assumptions.intersects(Assumptions::TYPO);
-    diagnostic.harmless_if(is_about_name && !is_typo)
+    diagnostic.advice_if(is_about_name && !is_typo)
 }
 
 /// Adjusts a diagnostic in a file that only Terraform 0.14 and earlier can run.
 fn for_older_terraform(diagnostic: Diagnostic) -> Diagnostic {
     let still_works = diagnostic.assumptions.intersects(Assumptions::TERRAFORM_0_15);
-    diagnostic.harmless_if(still_works)
+    diagnostic.advice_if(still_works)
 }

@@ -162,7 +162,7 @@ impl SchemaLoader<'_> {
             } else {
                 invalid_schema::unknown_sibling(successor.span(), name, &attribute_names)
             };
-            self.report(file, diagnostic.warning());
+            self.report(file, diagnostic.likely_mistake());
         }
 
         self.check_replacements_of_blocks(file, &items);
@@ -216,7 +216,7 @@ impl SchemaLoader<'_> {
                 .collect();
             let diagnostic =
                 invalid_schema::unknown_sibling_block(successor.span(), name, &other_types);
-            self.report(file, diagnostic.warning());
+            self.report(file, diagnostic.likely_mistake());
         }
     }
 }

@@ -4,7 +4,7 @@ use super::successors::{mentioned_attribute, mentioned_block};
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::name_remedies::{item_remedy, item_rename, name_remedy};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
 use crate::schema::built_in::may_be_new;
 use crate::schema::evaluate::type_of;
@@ -110,7 +110,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         };
         let may_be_valid = contents.declared.tolerances.intersects(mistake)
             || self.may_be_in_newer_release(fault, contents.declared);
-        Some(diagnostic.at_most(Severity::warning_if(may_be_valid)))
+        Some(diagnostic.likely_mistake_if(may_be_valid))
     }
 
     /// Reports an unknown attribute or block. A similar name is only a fix if the item fits it.

@@ -372,6 +372,6 @@ impl TypeProblem {
     /// says whether the tool evaluates the value for all inputs.
     pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
         let needed = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
-        if self.certainty >= needed { self.diagnostic } else { self.diagnostic.warning() }
+        if self.certainty >= needed { self.diagnostic } else { self.diagnostic.likely_mistake() }
     }
 }

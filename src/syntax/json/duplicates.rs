@@ -61,7 +61,7 @@ pub(crate) fn duplicates(text: &str, document: &Document, dialect: Dialect) -> V
                     let is_harmless = matches!(role, ObjectRole::BodyOrValue)
                         && have_same_value([first, repeated], &tokens, text);
                     let diagnostic = duplicate(name, role, first, repeated);
-                    diagnostics.push(diagnostic.harmless_if(is_harmless));
+                    diagnostics.push(diagnostic.advice_if(is_harmless));
                 });
             }
             Kind::Array(elements) => {

@@ -137,5 +137,5 @@ impl Pass for BuiltInPeerPass {
 /// Turns a diagnostic that relies on a table into a warning that names the release.
 pub(crate) fn as_of_release(mut diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.message = format!("{}, as of {RELEASE}", diagnostic.message);
-    diagnostic.warning()
+    diagnostic.likely_mistake()
 }

@@ -18,7 +18,7 @@ use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
 use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::omission::SchemaLabel;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::value::attribute_path_fault;
 use crate::messages::{unknown_path, wrong_path_type};
 use crate::providers::{
@@ -182,7 +182,7 @@ impl PathChecker<'_, '_> {
 
         let diagnostic = self
             .describe_invalid_step(step)?
-            .at_most(Severity::warning_if(is_doubtful))
+            .likely_mistake_if(is_doubtful)
             .with_note(self.context.providers.note_on_release(self.context.type_name(self.read)));
         self.certain_objection(diagnostic, unknown_path::CODE, &self.provider.label)
     }

@@ -268,7 +268,7 @@ impl<'t> FileDecoder<'_, 't> {
 
             // This has no error code, since Rootform only rejects the path when it uses the dialect.
             self.report()
-                .push(invalid_value::duplicate_item(again, &path, first, removal).warning());
+                .push(invalid_value::duplicate_item(again, &path, first, removal).likely_mistake());
         });
     }
 

@@ -53,7 +53,7 @@ impl Linked<'_> {
         };
 
         // A newer release of Rootform may have it built in.
-        if self.complete { diagnostic } else { diagnostic.warning() }
+        if self.complete { diagnostic } else { diagnostic.likely_mistake() }
     }
 
     /// Reports the unknown owner of a reference, if a dialect with a similar name defines the symbol.
@@ -95,7 +95,7 @@ impl Linked<'_> {
         }
         if self.rejects_owner(&name.name) {
             // Rootform's reference does not say that this fails, but the name selects nothing.
-            return Some(self.unknown_dialect(name, None).warning());
+            return Some(self.unknown_dialect(name, None).likely_mistake());
         }
         if self.is_known_name(&name.name) {
             return None;

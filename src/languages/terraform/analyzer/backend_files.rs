@@ -83,7 +83,7 @@ impl Analyzer for BackendFiles {
                         None,
                     );
                 } else {
-                    report.add(path, diagnostic.warning());
+                    report.add(path, diagnostic.likely_mistake());
                 }
             }
 

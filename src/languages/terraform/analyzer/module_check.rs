@@ -128,9 +128,9 @@ impl<'a> ModuleCheck<'a> {
             // Fragments have neither a variable file nor a `main.tf`, but a generated file may declare the variables.
             let has_main_file = module.configuration_files().any(|(_, file)| &*file.stem == "main");
             let diagnostic = match value {
-                _ if !module.missing_files.is_empty() => diagnostic.harmless(),
+                _ if !module.missing_files.is_empty() => diagnostic.advice(),
                 Some(value) => diagnostic.related_at(value, "a variable file sets one here"),
-                None => diagnostic.harmless_if(!has_main_file),
+                None => diagnostic.advice_if(!has_main_file),
             };
             let places = uses.iter().map(|(file, reference)| (*file, reference.span));
             self.reporter.extend(diagnostic.at_first_of(places));

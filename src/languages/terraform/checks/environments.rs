@@ -96,7 +96,7 @@ fn missing_variable_diagnostic(
     let message = format!("one environment does not set the required variable `{name}`");
     let warning = Diagnostic::new(missing_argument::NAME, variable.header, message)
         .label("the others do")
-        .warning();
+        .likely_mistake();
 
     let mut diagnostic = warning;
     let failing = FailingEnvironment::named(environment.name.clone(), EnvironmentKind::Declared);

@@ -34,11 +34,7 @@ impl BuiltInChecks<'_> {
 
         let diagnostic =
             unknown_block::import_in_called_module(header, "this needs Terraform 1.16");
-        Some(if toolchain.is_before(IMPORT_IN_MODULES) {
-            diagnostic
-        } else {
-            diagnostic.unconfirmed()
-        })
+        Some(if toolchain.is_before(IMPORT_IN_MODULES) { diagnostic } else { diagnostic.caution() })
     }
 
     /// Reports imports in a child module, to an undefined resource, or twice to the same address.

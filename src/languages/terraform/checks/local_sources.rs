@@ -111,7 +111,7 @@ impl BuiltInChecks<'_> {
         let help = "check the path; it is relative to this file's directory";
         let diagnostic = invalid_source::missing(span, source, suggestion)
             .help_if_any((suggestion.is_none() && !may_be_created).then(|| help.to_owned()));
-        Some(diagnostic.at_most(Severity::warning_if(may_be_created)))
+        Some(diagnostic.likely_mistake_if(may_be_created))
     }
 
     /// Returns the last directory on `path` that exists, and the path of the part that is missing in it.

@@ -21,8 +21,9 @@ impl BuiltInChecks<'_> {
     pub(super) fn check_aliases(&mut self) {
         let module = self.module;
         // An override file can replace the argument that has the reference, so the diagnostic is then only a warning.
-        let max_severity =
-            Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
+        let max_severity = Severity::likely_mistake_if(
+            module.files.iter().any(|file| file.role == Role::Override),
+        );
         // Caches the search of the callers for each alias.
         let mut passed_by_alias = HashMap::default();
         let mut suggestion_budget = SuggestionBudget::default();

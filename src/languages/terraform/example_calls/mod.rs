@@ -71,7 +71,7 @@ impl Analyzer for ExampleCalls {
         report.omissions = visit_arguments(unit, files, &mut |argument, example| {
             for mut diagnostic in check_argument(argument, example, &budget, files) {
                 move_to_file(&mut diagnostic, example);
-                report.add(unit, diagnostic.warning());
+                report.add(unit, diagnostic.likely_mistake());
             }
         });
         report

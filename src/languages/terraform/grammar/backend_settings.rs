@@ -41,7 +41,7 @@ impl<'n> BackendSchema<'n> {
                     &format!("expected {}", expected.noun()),
                     None,
                 )
-                .warning(),
+                .likely_mistake(),
             );
         }
         if self.body.open || self.body.items.is_empty() || self.body.block(&key.text).is_some() {

@@ -64,7 +64,7 @@ impl<'t> GrammarRules<'_, 't> {
             clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
         {
             // Terraform 0.x accepts a pre-release here, so a version such as `0.12.0-beta1` is only a warning.
-            let severity = Severity::warning_if(clause.version.major == 0);
+            let severity = Severity::likely_mistake_if(clause.version.major == 0);
             self.report(invalid_version::prerelease(span, clause_text).at_most(severity));
         }
     }

@@ -220,7 +220,8 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         // An override file can replace the nested blocks, so mistakes in them are then only warnings.
-        let max_severity = Severity::warning_if(self.override_role == OverrideRole::IsOverridden);
+        let max_severity =
+            Severity::likely_mistake_if(self.override_role == OverrideRole::IsOverridden);
         self.with_max_severity(max_severity, |checker| {
             checker.check_static_blocks(&matched_body.contents, member);
             checker.check_dynamic_blocks(&matched_body.dynamic_blocks, member);

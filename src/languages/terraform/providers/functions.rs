@@ -78,7 +78,7 @@ fn judge_unknown_function(schema_fit: &SchemaFit, name: &str, span: Span) -> Sch
 
     // A schema without any functions does not prove that there are none: older exports leave them out, and
     // with OpenTofu the configuration of a provider can add some.
-    let severity = Severity::warning_if(functions.is_empty());
+    let severity = Severity::likely_mistake_if(functions.is_empty());
     let diagnostic = unknown_function::unknown(span, name, similar_name(name, &functions));
     schema_fit.adjust_unknown_name(diagnostic.at_most(severity), &[name], &functions)
 }

@@ -7,7 +7,7 @@
 //! Each message ends with the name of the schema, such as `(hashicorp/aws 6.46.0)`.
 
 use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Diagnostic;
 use crate::providers::{CORE, DefinitionKind, ProviderSchema, VersionFit};
 use crate::text::on_one_line;
 use crate::version::{Version, VersionConstraint};
@@ -59,7 +59,7 @@ impl SchemaFit {
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
     pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.with_release(diagnostic).at_most(Severity::warning_if(self.is_uncertain()))
+        self.with_release(diagnostic).likely_mistake_if(self.is_uncertain())
     }
 
     /// Like [`Self::adjust_error`], for a wrong shape, such as a list in place of a string.
@@ -67,7 +67,7 @@ impl SchemaFit {
     /// Providers usually only change shapes with a major version, so an uncertain version alone does not make
     /// the diagnostic a warning.
     pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        self.with_release(diagnostic).at_most(Severity::warning_if(self.may_have_other_shapes()))
+        self.with_release(diagnostic).likely_mistake_if(self.may_have_other_shapes())
     }
 
     /// Appends the name of the schema, and adds a note if the version in use is another one.
@@ -99,7 +99,7 @@ impl SchemaFit {
     pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
         self.with_schema(diagnostic, &self.provider.label_of_rules())
             .with_note(self.provider.note_on_rule(&self.constraints))
-            .at_most(Severity::warning_if(!self.has_certain_rules()))
+            .likely_mistake_if(!self.has_certain_rules())
     }
 
     /// Appends the `label` of a schema to the message, in parentheses.

@@ -80,7 +80,7 @@ impl SchemaFit {
         let adjusted = match self.classify_unknown_name(name, path, valid_names) {
             UnknownNameCause::Mistake => self.adjust_error(diagnostic),
             UnknownNameCause::ObviousTypo => self.with_schema(diagnostic, &self.provider.label),
-            UnknownNameCause::ProbableTypo => self.adjust_error(diagnostic).warning(),
+            UnknownNameCause::ProbableTypo => self.adjust_error(diagnostic).likely_mistake(),
             UnknownNameCause::Removed(MemberRemoval { major, member }) => {
                 let replacement = self.replacement(path, Some(&member));
                 self.adjust_error(unknown_attribute::removed(
@@ -98,7 +98,9 @@ impl SchemaFit {
                 ))
             }
             // Only Terraform's own provider gets a warning for a name that may be new.
-            UnknownNameCause::MaybeNew if is_core => self.with_newest_schema(diagnostic).warning(),
+            UnknownNameCause::MaybeNew if is_core => {
+                self.with_newest_schema(diagnostic).likely_mistake()
+            }
             UnknownNameCause::MaybeNew => {
                 let warning = self.warn_of_possibly_new_name(diagnostic, path);
                 return Verdict::Undecided(UncheckedName {
@@ -140,7 +142,7 @@ impl SchemaFit {
             NameHistory::Open => {
                 let diagnostic =
                     unknown_attribute::possibly_new(diagnostic, self.provider.newest_release());
-                self.adjust_error(diagnostic).unconfirmed()
+                self.adjust_error(diagnostic).caution()
             }
         })
     }

@@ -230,6 +230,6 @@ impl Typing {
     /// Returns the severity of an unknown name at a span. It is a warning in a value that Terraform may never
     /// look at, such as an argument of an unused provider.
     pub(crate) fn severity_at(&self, file: FileId, span: Span) -> Severity {
-        Severity::warning_if(self.optional_values[file].around(span).is_some())
+        Severity::likely_mistake_if(self.optional_values[file].around(span).is_some())
     }
 }

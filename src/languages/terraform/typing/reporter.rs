@@ -76,7 +76,7 @@ impl ValueFinding {
         // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
         // Terraform does not even resolve the names in a `dynamic` block without elements.
         let diagnostic = problem.into_diagnostic(occasions == Occasions::Always);
-        let severity = Severity::warning_if(occasions.may_be_skipped());
+        let severity = Severity::likely_mistake_if(occasions.may_be_skipped());
         Some(Self::new(file, diagnostic.at_most(severity)))
     }
 
@@ -206,7 +206,7 @@ impl ModuleReporter {
     ) {
         // An exposed value keeps its severity, since a value is sensitive whatever its content is.
         if finding.diagnostic.lint != exposed_value::NAME {
-            finding.diagnostic = finding.diagnostic.warning();
+            finding.diagnostic = finding.diagnostic.likely_mistake();
         }
         finding.diagnostic.fix_in_words();
         self.report_with_causes(finding, origin, causes);

@@ -69,7 +69,10 @@ pub(super) fn check_labels(checker: &mut TableChecker<'_>) {
         if first != label.span {
             let diagnostic =
                 duplicate_definition::duplicate(label.span, "dependency", &label.text, first);
-            checker.report(block, diagnostic.label("Terragrunt uses either of the two").warning());
+            checker.report(
+                block,
+                diagnostic.label("Terragrunt uses either of the two").likely_mistake(),
+            );
         }
     }
 }

@@ -105,7 +105,7 @@ fn check_read_text(
             call.span,
             &missing_part(unit_directory, required_path.display_text(), files),
         )
-        .warning(),
+        .likely_mistake(),
     )
 }
 

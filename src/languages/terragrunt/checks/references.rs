@@ -158,7 +158,8 @@ fn reject_dependency_in_locals<'a>(
 
     // A file that reads or includes this file may have evaluated its own dependencies already.
     let path = attribute.path();
-    let severity = Severity::warning_if(ConfigReaders::around(path, checker.files).is_used(path));
+    let severity =
+        Severity::likely_mistake_if(ConfigReaders::around(path, checker.files).is_used(path));
 
     let reason = "local values are evaluated before dependencies";
     let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);

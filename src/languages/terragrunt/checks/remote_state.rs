@@ -12,7 +12,6 @@
 
 use super::checked_unit;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::Severity;
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::diagnostic::program::TerraformTool;
 use crate::languages::table_checker::{TableChecker, TableItem};
@@ -167,7 +166,7 @@ pub(super) fn check_settings<'a>(checker: &mut TableChecker<'a>, block: TableIte
         let is_unused =
             !units.is_empty() && units.iter().all(|unit| ignores_settings(unit, path, files));
         diagnostic.fix_in_words();
-        checker.report(config, diagnostic.at_most(Severity::warning_if(is_unused)));
+        checker.report(config, diagnostic.likely_mistake_if(is_unused));
     }
 }
 

@@ -323,7 +323,7 @@ fn diagnostic_at_unit(
         .with_subjects(failure.subjects())
         .related_at(Location { file: Some(files.get(file)), span }, "this fails for the unit");
 
-    let mut diagnostic = text.warning().harmless_if(failure.severity == Severity::Advice);
+    let mut diagnostic = text.likely_mistake().advice_if(failure.severity == Severity::Advice);
     diagnostic.add_inputs(&[], &result.input_files);
     diagnostic.set_precedence(DiagnosticPrecedence::Superseded { by: vec![(file.clone(), span)] });
     diagnostic

@@ -95,7 +95,7 @@ impl RunChecker<'_, '_> {
         }
 
         let header = self.run.block.header();
-        Some(missing_argument::missing(header, "variable", &missing_names).warning())
+        Some(missing_argument::missing(header, "variable", &missing_names).likely_mistake())
     }
 }
 

@@ -146,7 +146,7 @@ impl Planner<'_> {
         self.results.reported_places.insert(&finding);
 
         // No input in the repository leads to this finding, so it is not an error.
-        finding.diagnostic = finding.diagnostic.warning();
+        finding.diagnostic = finding.diagnostic.likely_mistake();
         finding.diagnostic.message.extend([", ", message_suffix]);
         if finding.diagnostic.label.is_empty() {
             finding.diagnostic.label.push_str("`rf` made up the input that reaches this");

@@ -96,7 +96,9 @@ pub(crate) fn report_failures(
                 Verdict::Passed => {}
                 Verdict::Failed(failure) => {
                     let diagnostic = failure.diagnose(condition);
-                    results.findings.push(ValueFinding::new(condition.file, diagnostic.warning()));
+                    results
+                        .findings
+                        .push(ValueFinding::new(condition.file, diagnostic.likely_mistake()));
                 }
                 Verdict::Undecided(reason) => {
                     results.omissions.add_undecided(reason, run.name(sources.module));

@@ -90,7 +90,7 @@ impl WitnessSearch<'_> {
         // Only a new environment or caller could fail then.
         if is_always_set(subject, name, scenarios) {
             for finding in &mut findings {
-                finding.diagnostic = finding.diagnostic.clone().harmless();
+                finding.diagnostic = finding.diagnostic.clone().advice();
             }
         }
         self.report(findings);

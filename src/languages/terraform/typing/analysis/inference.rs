@@ -8,7 +8,7 @@ use super::recorder::validate_and_record;
 use super::validation::ValidatedModule;
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
-use crate::diagnostic::{Severity, UnitDiagnostic};
+use crate::diagnostic::UnitDiagnostic;
 use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::providers::{
     ModuleProviders, RootRun, SchemaBinder, SingleVersion,
@@ -174,7 +174,7 @@ fn schema_findings(
 
     diagnostics.into_iter().map(move |UnitDiagnostic { file, diagnostic }| {
         let is_guarded = guarded_areas[file].around(diagnostic.span).is_some();
-        ValueFinding::new(file, diagnostic.at_most(Severity::warning_if(is_guarded)))
+        ValueFinding::new(file, diagnostic.likely_mistake_if(is_guarded))
     })
 }
 

@@ -66,7 +66,7 @@ fn check_backend(evaluator: &mut BlockEvaluator<'_>, backend: Node<'_>, config: 
             let diagnostic =
                 invalid_value::unknown_word(backend.value_span(), "backend", name, accepted);
             evaluator.enter_file(backend.file);
-            evaluator.report_failure(Certainty::of(&value), diagnostic.warning());
+            evaluator.report_failure(Certainty::of(&value), diagnostic.likely_mistake());
         }
         return;
     };
@@ -103,6 +103,6 @@ fn check_config(
             unknown_attribute::missing_in_type(config.name_span(), backend, &field.name, settings);
         // The diagnostic points at `config` and not at the key, so a suggested name cannot replace it.
         diagnostic.fix = None;
-        evaluator.report_failure(Certainty::of(&value), diagnostic.warning());
+        evaluator.report_failure(Certainty::of(&value), diagnostic.likely_mistake());
     }
 }

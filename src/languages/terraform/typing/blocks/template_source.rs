@@ -40,7 +40,7 @@ pub(crate) fn check_template_source(evaluator: &mut BlockEvaluator<'_>, items: &
 
     // The mistakes are only warnings, since old versions of the provider have a different template syntax.
     for problem in check_template_file(evaluator, &path, &values, spans) {
-        let diagnostic = problem.diagnostic.warning();
+        let diagnostic = problem.diagnostic.likely_mistake();
         evaluator.report_problem(TypeProblem { diagnostic, ..problem });
     }
 }

@@ -178,7 +178,7 @@ fn check_default(
             let diagnostic =
                 violation.at_value(default.value_span(), &input.name)
                     .help("the default fails its own validation; change it, or remove it to make the variable required");
-            evaluator.report_mistake(diagnostic.warning());
+            evaluator.report_mistake(diagnostic.likely_mistake());
             return None;
         }
     }

@@ -85,7 +85,7 @@ impl CheckedValue {
                     stack.push((receiver, converted));
                 }
                 for problem in result.problems {
-                    let diagnostic = problem.diagnostic.warning();
+                    let diagnostic = problem.diagnostic.likely_mistake();
                     self.problems.push(TypeProblem { diagnostic, ..problem });
                     self.value = None;
                 }
@@ -98,7 +98,7 @@ impl CheckedValue {
     pub(crate) fn take_warnings(&mut self, module: &Module, files: Files<'_>) -> Vec<Diagnostic> {
         let mut warnings = Vec::new();
         for problem in self.problems.drain(..) {
-            let mut warning = problem.diagnostic.warning();
+            let mut warning = problem.diagnostic.likely_mistake();
             if let Some(UnitDiagnostic { file, diagnostic }) = self.rejection.as_deref()
                 && !problem.is_reported_in_try
             {

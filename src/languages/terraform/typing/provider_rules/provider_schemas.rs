@@ -277,7 +277,7 @@ fn diagnose_misuse(
         ArgumentMisuse::NullElement => {
             let diagnostic = invalid_value::expected(span, &member.name, "a list without `null`")
                 .help("remove such elements with `compact`");
-            TypeProblem::failure(certainty, diagnostic.warning())
+            TypeProblem::failure(certainty, diagnostic.likely_mistake())
         }
     }
 }

@@ -161,7 +161,7 @@ impl RuleChecker<'_> {
         // The provider only checks a string once all of it is known, which can be after the plan. So a
         // partly unknown string only gets a warning.
         if value.is_primitive() && !value.is_constant() {
-            diagnostic = diagnostic.warning();
+            diagnostic = diagnostic.likely_mistake();
             certainty = Certainty::Evaluated;
         }
 

@@ -6,7 +6,7 @@ use super::loop_helps::{
 };
 use super::resolution::report_invalid;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::terraform::typing::analysis::context::BlockSection;
 use crate::languages::terraform::typing::analysis::evaluator::BlockEvaluator;
 use crate::languages::terraform::typing::analysis::walk::WalkEvent;
@@ -168,5 +168,5 @@ fn diagnose_unknown_attribute(root: &str, name: &str, span: Span) -> Diagnostic 
     let is_typo = diagnostic.fix.is_some();
     let is_removed = name == "env";
     let may_be_new = matches!(root, "terraform" | "tofu") && !is_typo && !is_removed;
-    diagnostic.at_most(Severity::warning_if(may_be_new))
+    diagnostic.likely_mistake_if(may_be_new)
 }

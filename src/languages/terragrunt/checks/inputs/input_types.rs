@@ -65,7 +65,7 @@ pub(super) fn check<'a>(
 
             // A wrong type is only a warning if Terraform may never convert this input for this variable.
             let severity =
-                Severity::warning_if(may_be_replaced(name, unit, module_directory, files));
+                Severity::likely_mistake_if(may_be_replaced(name, unit, module_directory, files));
             let is_evaluated = true;
             let mut diagnostic = problem.into_diagnostic(is_evaluated).at_most(severity);
 

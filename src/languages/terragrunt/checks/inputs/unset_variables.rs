@@ -89,6 +89,6 @@ pub(super) fn diagnose_unset(
             names[0]
         ),
     };
-    let diagnostic = missing_argument::missing(span, "input", names).help(help).warning();
-    diagnostic.harmless_if(ordinary.is_none())
+    let diagnostic = missing_argument::missing(span, "input", names).help(help).likely_mistake();
+    diagnostic.advice_if(ordinary.is_none())
 }

@@ -116,7 +116,7 @@ fn report_exposed_output(
         let diagnostic =
             exposed_value::sensitive_output(span, output.symbol.name(), sensitive_attribute(value))
                 .fix_from_help(edits);
-        let severity = Severity::warning_if(is_guess || count == InstanceCount::Unknown);
+        let severity = Severity::likely_mistake_if(is_guess || count == InstanceCount::Unknown);
         evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));
     }
 }

@@ -56,7 +56,7 @@ fn write_default(matched: &MigrationMatch<'_>) -> Option<Fix> {
     } else {
         setting.attribute_insertion(old_default)?
     };
-    Some(Fix::risky(format!("write `{path} = {old_default}`"), edits))
+    Some(Fix::unsafe_edits(format!("write `{path} = {old_default}`"), edits))
 }
 
 /// Checks whether the fixed code may only work with the new version of the provider.

@@ -80,7 +80,7 @@ fn check_string(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diag
                 if let Some(fix) = replace_with_literal(tree, decided) {
                     diagnostic.set_fix(fix);
                 } else if !is_valid_alone(tree, decided) {
-                    diagnostic.fix_in_words();
+                    diagnostic.replace_fix_with_help();
                 }
             }
             out.push(diagnostic);

@@ -21,7 +21,7 @@ pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
 
 /// Returns the fix that renames an attribute or block to `name`.
 pub(crate) fn replacement(name: &str, edit: Edit) -> Fix {
-    Fix::risky(format!("rename it to `{name}`"), [edit])
+    Fix::unsafe_edits(format!("rename it to `{name}`"), [edit])
 }
 
 /// Like [`replacement`], for a rename that a user's schema calls for. It's safe unless there is a `doubt`.

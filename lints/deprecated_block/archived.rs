@@ -138,7 +138,7 @@ fn report_requirement(item: Node<'_>, parents: &[Node<'_>], context: &ModuleCont
     if let Some(refusal) = context.why_not_rewritable(item.file) {
         diagnostic.refuse_fix(refusal);
     } else if let Some(edit) = removals.flatten().last() {
-        diagnostic.set_fix(Fix::risky("remove it", [edit]));
+        diagnostic.set_fix(Fix::unsafe_edits("remove it", [edit]));
     }
     context.report(item.file, diagnostic);
 }

@@ -72,7 +72,7 @@ fn check_comparison(
     if let Some(attribute) = context.attribute_at(file, operand_span)
         && (attribute.is("count") || attribute.is("for_each"))
     {
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
     }
     Some(diagnostic)
 }
@@ -98,7 +98,7 @@ fn never_equal(operand: Span, literal: Span, message: String, can_fix: bool) -> 
 
     let [open, close] = Edit::around(operand, "length(", ")");
     let edits = [open, close, Edit::replace(literal, "0")];
-    diagnostic.fix(Fix::risky("compare the length with 0", edits))
+    diagnostic.fix(Fix::unsafe_edits("compare the length with 0", edits))
 }
 
 /// A comparison of an `operand` with the `literal` `[]` or `{}`.

@@ -51,7 +51,7 @@ impl TryChecker<'_> {
         if let Some(variable) = self.variable_with_type(object, self.tree.span_of(name)) {
             // The variable is only recognized by the names of its attributes, which is no proof for a fix.
             let mut diagnostic = self.unknown_attribute(variable, name, &attributes);
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
             return Some(diagnostic);
         }
 

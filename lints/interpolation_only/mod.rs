@@ -135,7 +135,7 @@ fn diagnostic(
 
 fn fix(title: &str, edits: Vec<Edit>, hazard: Option<FixHazard>) -> Fix {
     match hazard {
-        Some(hazard) => Fix::risky(hazard.qualify(title, Safety::Unsafe), edits),
+        Some(hazard) => Fix::unsafe_edits(hazard.qualify(title, Safety::Unsafe), edits),
         None => Fix::safe(title, edits),
     }
 }

@@ -22,7 +22,7 @@ pub(crate) fn computed_list(span: Span, name: &str) -> Diagnostic {
 
 /// Reports a single element in place of a list, as in `depends_on = aws_vpc.main`.
 pub(crate) fn missing_brackets(span: Span, name: &str) -> Diagnostic {
-    expected_list(span, name).fix(Fix::risky("add brackets", Edit::around(span, "[", "]")))
+    expected_list(span, name).fix(Fix::unsafe_edits("add brackets", Edit::around(span, "[", "]")))
 }
 
 fn expected_list(span: Span, name: &str) -> Diagnostic {
@@ -51,7 +51,7 @@ pub(crate) fn wildcard(span: Span) -> Diagnostic {
 /// Reports a list in `ignore_changes` that contains `all`. `keyword` is how the syntax of the file writes `all`.
 pub(crate) fn all_in_list(span: Span, keyword: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, "`all` in a list is the name of an attribute")
-        .fix(Fix::risky("write it without a list", [Edit::replace(span, keyword)]))
+        .fix(Fix::unsafe_edits("write it without a list", [Edit::replace(span, keyword)]))
 }
 
 /// Reports an invalid element of `replace_triggered_by`.

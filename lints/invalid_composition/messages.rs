@@ -37,7 +37,7 @@ pub(crate) fn later_member(name: &Name<'_>, declared: Span, order: OrderCorrecti
         error(name.span, format!("member `{}` is used before it is declared", name.text))
             .related(declared, "declared here");
     match order {
-        OrderCorrection::Sorted(edits) => diagnostic.fix(Fix::risky(SORT_HELP, edits)),
+        OrderCorrection::Sorted(edits) => diagnostic.fix(Fix::unsafe_edits(SORT_HELP, edits)),
         OrderCorrection::Sortable => diagnostic.help(SORT_HELP),
         OrderCorrection::Cycle => diagnostic.help("start one of the paths with `source`"),
     }

@@ -51,7 +51,7 @@ pub(crate) fn plain_text(span: Span, attribute: &str, text: &str) -> Diagnostic 
     // "{source.port == 80}"
     if text.starts_with('{') && text.ends_with('}') {
         let edit = Edit::insert(span.start as usize + 1, "$");
-        return diagnostic.fix(Fix::risky("add `$` before the brace", [edit]));
+        return diagnostic.fix(Fix::unsafe_edits("add `$` before the brace", [edit]));
     }
 
     // Other single words are not valid expressions.
@@ -63,7 +63,7 @@ pub(crate) fn plain_text(span: Span, attribute: &str, text: &str) -> Diagnostic 
 
 /// Returns the unsafe fix that puts `${…}` around the `text` of the JSON string at `span`.
 pub(crate) fn wrap_in_interpolation(span: Span, text: &str) -> Fix {
-    Fix::risky("write the expression in `${…}`", [Edit::replace(span, interpolated(text))])
+    Fix::unsafe_edits("write the expression in `${…}`", [Edit::replace(span, interpolated(text))])
 }
 
 /// Returns the JSON string that has `code` in `${…}`.

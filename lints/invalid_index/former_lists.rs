@@ -133,10 +133,10 @@ impl FormerListChecker<'_> {
     fn fix_for(&self, list_use: ListUse, span: Span) -> Fix {
         let text = self.attribute.text(span);
         match list_use {
-            ListUse::FirstElement => Fix::risky("remove the index", [Edit::delete(span)]),
-            ListUse::One { call } => Fix::risky("remove `one`", [Edit::replace(call, text)]),
+            ListUse::FirstElement => Fix::unsafe_edits("remove the index", [Edit::delete(span)]),
+            ListUse::One { call } => Fix::unsafe_edits("remove `one`", [Edit::replace(call, text)]),
             ListUse::Loop => {
-                Fix::risky("put it in a list", [Edit::replace(span, format!("[{text}]"))])
+                Fix::unsafe_edits("put it in a list", [Edit::replace(span, format!("[{text}]"))])
             }
         }
     }

@@ -51,7 +51,7 @@ pub(crate) fn duplicate_key(span: Span, key: Option<&str>) -> Diagnostic {
 pub(crate) fn ambiguous_key(span: Span) -> Diagnostic {
     let edits = Edit::around(span, "(", ")");
     Diagnostic::new(NAME, span, "an object key with a dot needs parentheses or quotes")
-        .fix(Fix::risky("add parentheses to use the value as the key", edits))
+        .fix(Fix::unsafe_edits("add parentheses to use the value as the key", edits))
 }
 
 /// Reports `lookup(resource, "name", default)` for an attribute that a provider has removed.

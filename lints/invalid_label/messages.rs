@@ -95,7 +95,7 @@ pub(crate) fn not_an_identifier(
     match identifier {
         Some(name) => {
             let edit = Edit::replace(label.span, format!("\"{name}\""));
-            diagnostic.fix(Fix::risky(format!("rename it to `{name}`"), [edit]))
+            diagnostic.fix(Fix::unsafe_edits(format!("rename it to `{name}`"), [edit]))
         }
         None => diagnostic
             .help("use lowercase letters, digits and single hyphens, as in `dead-letters`"),

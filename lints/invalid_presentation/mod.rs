@@ -103,7 +103,7 @@ impl PresentationChecker<'_> {
 
         let brace = Span::at(file.span.start as usize);
         let mut diagnostic = Diagnostic::new(NAME, brace, "missing `format_version`");
-        diagnostic.fix = edits.map(|edits| Fix::risky(format!("add `{VERSION}`"), edits));
+        diagnostic.fix = edits.map(|edits| Fix::unsafe_edits(format!("add `{VERSION}`"), edits));
         self.out.push(diagnostic);
     }
 

@@ -42,5 +42,5 @@ pub(crate) fn version_only(span: Span, version: &str, inner: Span) -> Diagnostic
     let exact = format!("= {version}");
     let title = format!("write `{exact}` to allow only this version");
     error(span, format!("missing operator before `{version}`"))
-        .fix(Fix::risky(title, [Edit::replace(inner, exact)]))
+        .fix(Fix::unsafe_edits(title, [Edit::replace(inner, exact)]))
 }

@@ -17,7 +17,7 @@ pub(crate) fn boolean_count(span: Span) -> Diagnostic {
 
 /// Returns the fix that turns `count = var.on` into `count = var.on ? 1 : 0`.
 pub(crate) fn convert_to_count(condition: Span) -> Fix {
-    Fix::risky("add `? 1 : 0`", [Edit::insert(condition.end as usize, " ? 1 : 0")])
+    Fix::unsafe_edits("add `? 1 : 0`", [Edit::insert(condition.end as usize, " ? 1 : 0")])
 }
 
 /// Reports an invalid value of `for_each`, in any type of block.

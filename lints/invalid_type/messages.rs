@@ -88,7 +88,8 @@ pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
         _ if KEYWORDS.contains(&text) => text.to_owned(),
         _ => return diagnostic.help("write the type without quotes"),
     };
-    diagnostic.fix(Fix::risky(format!("write `{suggestion}`"), [Edit::replace(span, suggestion)]))
+    diagnostic
+        .fix(Fix::unsafe_edits(format!("write `{suggestion}`"), [Edit::replace(span, suggestion)]))
 }
 
 /// Like [`quoted`], for a variable whose default needs the type `suggestion`.

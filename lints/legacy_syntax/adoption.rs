@@ -68,7 +68,7 @@ impl<'a> SymbolAdopter<'a> {
                     "this dialect has its own `{name}`; write `{kind}.{name}` if that is the same {kind}, or define another one"
                 ));
             } else if self.is_defined(key) {
-                diagnostic.set_fix(Fix::risky(title, [rename]));
+                diagnostic.set_fix(Fix::unsafe_edits(title, [rename]));
             } else {
                 // The first fix defines all symbols of the file, which saves a round for each.
                 let is_first = undefined[0].span == key.span;
@@ -79,8 +79,9 @@ impl<'a> SymbolAdopter<'a> {
                 {
                     edits.push(rename);
                     edits.sort_by_key(|edit| edit.span);
-                    diagnostic
-                        .set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Definition));
+                    diagnostic.set_fix(
+                        Fix::unsafe_edits(title, edits).with_purpose(FixPurpose::Definition),
+                    );
                 }
             }
             diagnostics.push(diagnostic);

@@ -14,7 +14,7 @@ pub(crate) fn requires(span: Span, removal: Option<Edit>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "`requires` blocks are no longer supported")
         .code("UNKNOWN_BLOCK");
     match removal {
-        Some(edit) => diagnostic.fix(Fix::risky("remove the block", [edit])),
+        Some(edit) => diagnostic.fix(Fix::unsafe_edits("remove the block", [edit])),
         None => diagnostic.help("remove the block"),
     }
 }
@@ -24,7 +24,7 @@ pub(crate) fn concept_kind(span: Span, removal: Option<Edit>) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "`kind` is no longer supported in `concept`")
         .code("UNKNOWN_ATTRIBUTE");
     match removal {
-        Some(edit) => diagnostic.fix(Fix::risky("remove the attribute", [edit])),
+        Some(edit) => diagnostic.fix(Fix::unsafe_edits("remove the attribute", [edit])),
         None => diagnostic.help("remove the attribute"),
     }
 }
@@ -51,7 +51,7 @@ pub(crate) fn nested_policies(span: Span, edits: Option<Vec<Edit>>) -> Diagnosti
     let help = "move them to the top level";
     match edits {
         // Errors in the policies are only found after the move.
-        Some(edits) => diagnostic.fix(Fix::risky(help, edits)),
+        Some(edits) => diagnostic.fix(Fix::unsafe_edits(help, edits)),
         None => diagnostic.help(help),
     }
 }

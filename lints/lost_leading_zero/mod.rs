@@ -72,7 +72,7 @@ fn check_file(document: Document<'_>, file: FileId, context: &ModuleContext<'_>)
             .or_insert_with(|| converted_numbers(attribute, file, context));
 
         if converted.contains(&number) {
-            let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
+            let fix = Fix::unsafe_edits("put it in quotes", Edit::around(number, "\"", "\""));
             context.report(file, lost_zero(number).fix(fix));
         } else if digits.len() == ACCOUNT_ID_LENGTH {
             let help = "if it is an account ID, put it in quotes";

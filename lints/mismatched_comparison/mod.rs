@@ -126,7 +126,7 @@ impl ComparisonChecker<'_> {
         if !self.has_same_element_type(literal_span, &collection_type)
             || !self.is_fixable_at(literal_span)
         {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         Some(diagnostic)
     }

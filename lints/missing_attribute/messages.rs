@@ -23,7 +23,7 @@ pub(crate) fn null(span: Span, name: &str) -> Diagnostic {
 
 /// Returns the fix that adds an attribute with only one possible value, as in `example`.
 pub(crate) fn addition(example: &str, edits: Vec<Edit>) -> Fix {
-    Fix::risky(format!("add `{example}`"), edits)
+    Fix::unsafe_edits(format!("add `{example}`"), edits)
 }
 
 /// Returns the help for a missing attribute of a Rootform block.

@@ -22,7 +22,7 @@ pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Vec<Edit>>) -
     };
     let title = format!("{addition_title}, or `\"absent\"` if there is no link");
     match addition {
-        Some(edits) => diagnostic.fix(Fix::risky(title, edits)),
+        Some(edits) => diagnostic.fix(Fix::unsafe_edits(title, edits)),
         None => diagnostic.help(title),
     }
 }

@@ -140,7 +140,7 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
 
     let line = format!("required_version = \">= {release}\"");
     let (file, edits) = context.add_setting(&line, Position::First)?;
-    Ok((file, Fix::risky(format!("add `{line}`"), edits)))
+    Ok((file, Fix::unsafe_edits(format!("add `{line}`"), edits)))
 }
 
 /// Returns the release that `rf-lint.toml`, or a file such as `.terraform-version`, selects for the module.

@@ -160,11 +160,11 @@ impl StringChecker<'_> {
             let message = format!("missing `$` before `{{{name}}}`");
             let mut diagnostic = Diagnostic::new(NAME, with_braces, message)
                 .label("this is literal text, not an interpolation")
-                .fix(Fix::risky("add the `$`", [Edit::insert(start, "$")]));
+                .fix(Fix::unsafe_edits("add the `$`", [Edit::insert(start, "$")]));
 
             // Any other value may fail in an interpolation, or form a cycle.
             if !self.is_primitive_variable(name) {
-                diagnostic.fix_in_words();
+                diagnostic.replace_fix_with_help();
             }
             self.context.report(self.attribute.file, diagnostic);
         }

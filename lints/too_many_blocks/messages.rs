@@ -26,5 +26,5 @@ pub(crate) fn too_many(
 
 /// Returns the fix that removes a duplicate block. It is unsafe, since the block may be a step that has to run twice.
 pub(crate) fn without_copy(edit: Edit) -> Fix {
-    Fix::risky("remove this copy of the block", [edit])
+    Fix::unsafe_edits("remove this copy of the block", [edit])
 }

@@ -35,7 +35,7 @@ pub(super) fn add_blocks(
         document.edit(as_attribute).insert_after(NewItems::new(blocks, Spacing::BlankLine))?;
 
     let title = format!("add {} with {}", listed(missing, "and"), listed(&attributes, "and"));
-    Some(Fix::risky(title, edits))
+    Some(Fix::unsafe_edits(title, edits))
 }
 
 /// Returns a list such as `["id", "name"]`, which is valid in both syntaxes.

@@ -154,7 +154,7 @@ fn diagnose(
             insert_identity(&(context.parsed)(target_file), rule.header, &path.name)
     {
         let other_file = (target_file != file).then(|| texts(target_file));
-        diagnostic.set_fix(Fix::risky(help, edits).in_file(other_file));
+        diagnostic.set_fix(Fix::unsafe_edits(help, edits).in_file(other_file));
     }
 
     for &(target_file, rule) in targets.rules.iter().take(MAX_SHOWN) {

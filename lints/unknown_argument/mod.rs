@@ -174,7 +174,7 @@ fn review_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitD
             infer_constant(argument).value
         };
         if convert(&value, suggested_type).is_err() {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         } else if call.is_some()
             && is_known_to_fit(&value, suggested_type)
             && context.why_not_rewritable(*file).is_none()

@@ -42,7 +42,7 @@ pub(crate) fn needless_index(
     noun: &str,
     index: Option<Span>,
 ) -> Diagnostic {
-    let fix = index.map(|index| Fix::risky("remove the index", [Edit::delete(index)]));
+    let fix = index.map(|index| Fix::unsafe_edits("remove the index", [Edit::delete(index)]));
     Diagnostic { fix, ..wrong_step(span, parent, noun, "cannot have an index") }
 }
 
@@ -53,7 +53,8 @@ pub(crate) fn missing_index(
     noun: &str,
     index_offset: Option<usize>,
 ) -> Diagnostic {
-    let fix = index_offset.map(|offset| Fix::risky("add `[0]`", [Edit::insert(offset, "[0]")]));
+    let fix =
+        index_offset.map(|offset| Fix::unsafe_edits("add `[0]`", [Edit::insert(offset, "[0]")]));
     Diagnostic { fix, ..wrong_step(span, parent, noun, "needs an index") }
 }
 

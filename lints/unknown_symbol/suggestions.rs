@@ -138,7 +138,7 @@ pub(super) fn review_suggestions(
             .or_else(in_child_module)
             .is_some_and(|target| convert(value, &target).is_err())
         {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
     }
 }

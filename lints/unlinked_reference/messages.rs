@@ -99,5 +99,5 @@ pub(crate) fn with_rule(
     type_name: &str,
 ) -> Diagnostic {
     let title = format!("use `{rule}`, which matches `{type_name}`");
-    diagnostic.fix(Fix::risky(title, [Edit::replace(span, rule)]))
+    diagnostic.fix(Fix::unsafe_edits(title, [Edit::replace(span, rule)]))
 }

@@ -48,7 +48,7 @@ pub(super) fn pin(
     let (edited_file, edits) = add_requirement(name, &lock.address, &version_line, context)?;
     Ok((
         edited_file,
-        Fix::risky(format!("add `{version_line}`, which matches the lock file"), edits),
+        Fix::unsafe_edits(format!("add `{version_line}`, which matches the lock file"), edits),
     ))
 }
 

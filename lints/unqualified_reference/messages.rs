@@ -15,5 +15,5 @@ pub(crate) fn unqualified(span: Span, reference: &str, owner: Option<&str>) -> D
 
     let Some(owner) = owner else { return diagnostic };
     let edit = Edit::insert(span.start as usize, format!("{owner}."));
-    diagnostic.fix(Fix::risky(format!("write `{owner}.{reference}`"), [edit]))
+    diagnostic.fix(Fix::unsafe_edits(format!("write `{owner}.{reference}`"), [edit]))
 }

@@ -84,7 +84,7 @@ fn copy_match(link: &Link, others: &[&Emitted<'_>], document: Document<'_>) -> O
     let edits = document
         .edit(link.span)
         .insert(NewItems::new([block], Spacing::BlankLine), Position::Last)?;
-    Some(Fix::risky("add the `match` block that the other links have", edits))
+    Some(Fix::unsafe_edits("add the `match` block that the other links have", edits))
 }
 
 fn one_or_list(mut items: Vec<String>) -> Option<String> {

@@ -40,7 +40,7 @@ pub(crate) fn operand(
 /// Reports parentheses around an operand, as in `(source.a)`. `inner` is the source between them.
 pub(crate) fn parentheses(span: Span, operator: &str, inner: &str) -> Diagnostic {
     error(span, format!("unexpected parentheses around an operand of `{operator}`"))
-        .fix(Fix::risky("remove the parentheses", [Edit::replace(span, inner)]))
+        .fix(Fix::unsafe_edits("remove the parentheses", [Edit::replace(span, inner)]))
 }
 
 /// Reports an operand such as `!source.a`. `intended` is the comparison that was probably meant.
@@ -57,7 +57,7 @@ pub(crate) fn negated_operand(span: Span, operand: &str, intended: Option<&str>)
 pub(crate) fn compared_with_boolean(span: Span, literal: bool, equivalent: String) -> Diagnostic {
     let title = format!("write `{}`", shorten(&equivalent));
     error(span, format!("a condition cannot be compared with `{literal}`"))
-        .fix(Fix::risky(title, [Edit::replace(span, equivalent)]))
+        .fix(Fix::unsafe_edits(title, [Edit::replace(span, equivalent)]))
 }
 
 /// Reports chained comparisons such as `1 < x < 5`. `split` is the edit that splits them.
@@ -65,7 +65,7 @@ pub(crate) fn chained(span: Span, split: Option<Edit>) -> Diagnostic {
     const TITLE: &str = "split the comparison into two";
     let diagnostic = error(span, "comparison operators cannot be chained".to_owned());
     match split {
-        Some(edit) => diagnostic.fix(Fix::risky(TITLE, [edit])),
+        Some(edit) => diagnostic.fix(Fix::unsafe_edits(TITLE, [edit])),
         None => diagnostic.help(TITLE),
     }
 }

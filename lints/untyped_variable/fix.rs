@@ -57,7 +57,7 @@ fn add_type(
 
     let block = context.sources().nodes(variable).next().ok_or(Refusal::UnusualLayout)?;
     let edits = insert_type(block, &line).ok_or(Refusal::UnusualLayout)?;
-    Ok(Fix::risky(format!("add `{line}`"), edits))
+    Ok(Fix::unsafe_edits(format!("add `{line}`"), edits))
 }
 
 /// Adds the `line` with a type to a `variable` block: above `default`, or else above all items but `description`.

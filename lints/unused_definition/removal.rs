@@ -110,7 +110,7 @@ impl<'a> DefinitionRemover<'a> {
 
         let is_marker = |comment| self.is_range_marker(node, comment);
         let edit = removal_edit(node, symbol.name(), &is_marker).ok_or(Refusal::UnusualLayout)?;
-        Ok(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]))
+        Ok(Fix::unsafe_edits(format!("remove the {}", symbol.kind.noun()), [edit]))
     }
 
     /// Checks whether a `comment` in the file of a `node` starts or ends a range.

@@ -44,7 +44,7 @@ pub(super) fn report(
         diagnostic.add_related(argument, "the value is used here");
     }
 
-    let fix = Fix::risky(format!("use `{to}`"), [Edit::replace(site.span, to)]);
+    let fix = Fix::unsafe_edits(format!("use `{to}`"), [Edit::replace(site.span, to)]);
     // The `object_id` exists in all releases, unlike the new form of an `id`.
     diagnostic.set_fix(if to == "object_id" {
         fix.migration()

@@ -232,7 +232,7 @@ impl<'a> ChangeChecker<'a> {
             diagnostic.set_silent_change(SilentChange::NeedsOldVersion);
         }
         let new_name = read.attribute.text(read.name_span).replacen(from, to, 1);
-        let fix = Fix::risky(
+        let fix = Fix::unsafe_edits(
             format!("use `{to}` to keep the value"),
             [Edit::replace(read.name_span, new_name)],
         );

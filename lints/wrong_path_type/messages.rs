@@ -24,7 +24,8 @@ pub(crate) fn mismatch(span: Span, path: &str, expected: &str, found: &str) -> D
 
 /// Adds the effect of a mismatch on a comparison. The edit `literal` gives the other operand the type of the path.
 pub(crate) fn comparison(diagnostic: Diagnostic, literal: Option<Edit>) -> Diagnostic {
-    let fix = literal.map(|edit| Fix::risky(format!("compare it with `{}`", edit.text), [edit]));
+    let fix =
+        literal.map(|edit| Fix::unsafe_edits(format!("compare it with `{}`", edit.text), [edit]));
     Diagnostic { fix, ..diagnostic.label("the comparison is always unknown") }
 }
 

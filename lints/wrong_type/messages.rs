@@ -70,6 +70,6 @@ pub(crate) fn unparsable_input(span: Span, name: &str, is_string: bool) -> Diagn
 /// Reports a name that is probably meant as a `literal`. It is a warning, since a program can define any variable.
 pub(crate) fn bare_word(span: Span, word: &str, literal: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{word}` is read as the name of a variable"))
-        .fix(Fix::risky(format!("write `{literal}`"), [Edit::replace(span, literal)]))
+        .fix(Fix::unsafe_edits(format!("write `{literal}`"), [Edit::replace(span, literal)]))
         .likely_mistake()
 }

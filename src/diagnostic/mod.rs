@@ -272,7 +272,7 @@ impl Diagnostic {
     /// Makes the help of a syntax error the title of a repair with these `edits`.
     pub(crate) fn set_repair(&mut self, edits: &[Edit]) {
         let title = self.help.take().unwrap_or_else(|| "repair the syntax".to_owned());
-        self.set_fix(Fix::risky(title, edits).with_purpose(FixPurpose::Repair));
+        self.set_fix(Fix::unsafe_edits(title, edits).with_purpose(FixPurpose::Repair));
     }
 
     pub(crate) fn has_repair(&self) -> bool {
@@ -324,7 +324,8 @@ impl Diagnostic {
     /// Like [`Self::suggest`], for an edit that also writes quotes.
     #[must_use]
     pub(crate) fn suggest_edit(self, name: &str, edit: Edit) -> Self {
-        self.fix(Fix::risky(did_you_mean(name), [edit]).suggesting(name)).given(Assumptions::TYPO)
+        self.fix(Fix::unsafe_edits(did_you_mean(name), [edit]).suggesting(name))
+            .given(Assumptions::TYPO)
     }
 
     /// Records that the value of the attribute `unknown_name` fits the suggested name. That settles the
@@ -340,7 +341,7 @@ impl Diagnostic {
     /// The redactor only looks at the new location, so whatever may quote the source of the value stays behind. The
     /// message must only describe evaluated values, whose marks keep secrets out of it.
     pub(crate) fn move_away_from_value(&mut self, span: Span) {
-        self.fix_in_words();
+        self.replace_fix_with_help();
         if self.quoted_code != QuotedCode::NoSecret {
             self.help = None;
             self.quoted_code = QuotedCode::MarkedPlaces;
@@ -353,7 +354,7 @@ impl Diagnostic {
     /// Makes it a warning without a fix.
     pub(crate) fn doubt(&mut self) {
         self.severity = self.severity.min(Severity::LikelyMistake);
-        self.fix_in_words();
+        self.replace_fix_with_help();
     }
 
     /// Makes the help the title of an unsafe fix, if there are edits that do what it says.
@@ -362,7 +363,7 @@ impl Diagnostic {
         let Some(help) = &self.help else { return self };
         let Some(edits) = edits else { return self };
 
-        let fix = Fix::risky(help, edits);
+        let fix = Fix::unsafe_edits(help, edits);
         self.fix(fix)
     }
 
@@ -374,7 +375,7 @@ impl Diagnostic {
     }
 
     /// Removes the fix and keeps its title as the help, for edits that cannot be applied.
-    pub(crate) fn fix_in_words(&mut self) {
+    pub(crate) fn replace_fix_with_help(&mut self) {
         if let Some(fix) = self.fix.take() {
             self.help = Some(fix.message);
         }

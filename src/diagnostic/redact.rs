@@ -39,7 +39,7 @@ impl<'a> SecretSource<'a> {
         self.hide_texts(diagnostic);
         hide_related_labels(diagnostic);
         if fix_shows_secret {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
     }
 

@@ -69,7 +69,7 @@ pub(crate) fn check_file(
     }
 
     if report.diagnostics.iter().any(is_syntax_error) {
-        report.diagnostics.iter_mut().for_each(super::super::diagnostic::Diagnostic::fix_in_words);
+        report.diagnostics.iter_mut().for_each(Diagnostic::replace_fix_with_help);
     }
 
     // This comes last, so that the fix for the mark stays.

@@ -221,5 +221,5 @@ fn fix(migration: &Migration, setting: &BlockSetting<'_>) -> MigrationResult<Fix
         return Err(MigrationError::overlapping_edits());
     }
 
-    Ok(Fix::risky(fix_title(&setting.name, change), edits))
+    Ok(Fix::unsafe_edits(fix_title(&setting.name, change), edits))
 }

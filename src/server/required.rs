@@ -46,7 +46,7 @@ pub(super) fn fix(document: &DocumentContext<'_>, diagnostic: &Diagnostic) -> Op
     }
 
     let edits = block.edit().insert(NewItems::new(new_items, Spacing::None), Position::End)?;
-    Some(Fix::risky("add the required arguments", edits))
+    Some(Fix::unsafe_edits("add the required arguments", edits))
 }
 
 /// Checks whether a block contains an attribute or a block with this name.

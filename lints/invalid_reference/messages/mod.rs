@@ -84,7 +84,10 @@ pub(crate) fn attribute_name(name: &Name<'_>, reason: &str) -> Diagnostic {
 
 /// Returns the fix that writes `root` before the first name of a path, which is at `span`.
 pub(crate) fn add_root(span: Span, root: &str) -> Fix {
-    Fix::risky(format!("add `{root}.`"), [Edit::insert(span.start as usize, format!("{root}."))])
+    Fix::unsafe_edits(
+        format!("add `{root}.`"),
+        [Edit::insert(span.start as usize, format!("{root}."))],
+    )
 }
 
 /// Reports an incomplete path, such as `source`, `member` or the name of a member.
@@ -128,7 +131,7 @@ pub(crate) fn swapped_arguments(span: Span, query: &str, edits: [Edit; 2]) -> Di
     let kind = query.trim_end_matches('s');
     Diagnostic::new(NAME, span, format!("expected the {kind} as the first argument of `{query}()`"))
         .code(CODE)
-        .fix(Fix::risky("swap the arguments", edits))
+        .fix(Fix::unsafe_edits("swap the arguments", edits))
 }
 
 /// Returns the help for a link whose `as` names a symbol of another `kind` than its block type.

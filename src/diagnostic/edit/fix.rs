@@ -96,29 +96,29 @@ impl Fix {
     }
 
     /// Creates a fix that may change the meaning, or that is based on a guess.
-    pub(crate) fn risky(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
+    pub(crate) fn unsafe_edits(message: impl Into<String>, edits: impl Into<Vec<Edit>>) -> Self {
         Self::new(message, Safety::Unsafe, edits)
     }
 
     /// Creates a fix that passes the expression at `span` to `function`.
     pub(crate) fn call(span: Span, function: &str) -> Self {
         let edits = Edit::around(span, format!("{function}("), ")");
-        Self::risky(format!("convert it with `{function}`"), edits)
+        Self::unsafe_edits(format!("convert it with `{function}`"), edits)
     }
 
     /// Creates a fix that replaces the string at `span` with its `content`.
     pub(crate) fn unquote(span: Span, content: &str) -> Self {
-        Self::risky("remove the quotes", [Edit::replace(span, content)])
+        Self::unsafe_edits("remove the quotes", [Edit::replace(span, content)])
     }
 
     /// Creates the fix "write `code`", which replaces the text at `span`.
     pub(crate) fn write(span: Span, code: &str) -> Self {
-        Self::risky(format!("write `{code}`"), [Edit::replace(span, code)])
+        Self::unsafe_edits(format!("write `{code}`"), [Edit::replace(span, code)])
     }
 
     /// Creates a fix that replaces the misspelled name at `span` with `name`.
     pub(crate) fn rename(span: Span, name: &str) -> Self {
-        Self::risky(did_you_mean(name), [Edit::replace(span, name)]).suggesting(name)
+        Self::unsafe_edits(did_you_mean(name), [Edit::replace(span, name)]).suggesting(name)
     }
 
     /// Sets its [suggestion](Self::suggestion), so that a later check can tell whether that name fits.

@@ -310,7 +310,7 @@ impl Diagnostic {
             facts: mem::take(&mut self.facts),
             ..text
         };
-        self.fix_in_words();
+        self.replace_fix_with_help();
         true
     }
 

@@ -58,7 +58,7 @@ impl Diagnostic {
 
     /// A diagnostic has either a fix or a remedy, so the title of its fix becomes the help.
     fn set_remedy(&mut self, remedy: Remedy) {
-        self.fix_in_words();
+        self.replace_fix_with_help();
         self.facts.remedy = Some(remedy);
     }
 

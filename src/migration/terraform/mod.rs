@@ -176,7 +176,8 @@ impl<'a> MigrationFixer<'a> {
                 }
 
                 let edits = in_this_file.first().map_or_default(|part| part.edits.clone());
-                diagnostic.set_fix(Fix { other_files, ..Fix::risky(title, edits).migration() });
+                diagnostic
+                    .set_fix(Fix { other_files, ..Fix::unsafe_edits(title, edits).migration() });
             }
         }
         Ok(())

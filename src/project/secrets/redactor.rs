@@ -75,7 +75,7 @@ impl<'a> Redactor<'a> {
         };
 
         // The title of a repair is the help of its error, which can quote more than the edits touch.
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
         self.redact_texts_and_fix(diagnostic);
         let is_near_secret = |edit: &Edit| {
             let around = Span { start: edit.span.start.saturating_sub(1), end: edit.span.end + 1 };

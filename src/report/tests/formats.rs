@@ -54,7 +54,7 @@ fn files() -> Vec<FileReport<'static>> {
     let quotes = [Edit::insert(host.end as usize, ")"), Edit::insert(host.start as usize, "a(")];
     let rename = Diagnostic::new("unknown-attribute", host, "100% of <\"wéb\"> & 'co', \u{1b}[31m")
         .code("UNKNOWN_ATTRIBUTE")
-        .fix(Fix::risky("write `a(\"wéb\")`", quotes));
+        .fix(Fix::unsafe_edits("write `a(\"wéb\")`", quotes));
     let block = Span::new(0, SERVICE.len() - 1);
     let block = Diagnostic::new("missing-description", block, "missing\ndescription");
     let end =

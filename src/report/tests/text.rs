@@ -59,7 +59,7 @@ fn rename() -> Diagnostic {
     Diagnostic::new("unknown-attribute", span, "unknown attribute `host` in `service`")
         .code("UNKNOWN_ATTRIBUTE")
         .label("not defined in the schema")
-        .fix(Fix::risky("did you mean `hosts`?", [Edit::replace(span, "hosts")]))
+        .fix(Fix::unsafe_edits("did you mean `hosts`?", [Edit::replace(span, "hosts")]))
 }
 
 /// Returns diagnostics of several levels and kinds for one file.

@@ -183,7 +183,7 @@ fn wrap_label_name(document: Document<'_>, span: Span) -> Option<Fix> {
 
     // `"protocol, name"` is meant to be two labels.
     Ident::try_new(&*name.text).ok()?;
-    Some(Fix::risky(format!("write `[\"{}\"]`", name.text), Edit::around(span, "[", "]")))
+    Some(Fix::unsafe_edits(format!("write `[\"{}\"]`", name.text), Edit::around(span, "[", "]")))
 }
 
 /// Returns the draft in the URL or path of `__schema`.

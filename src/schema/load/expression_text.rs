@@ -61,7 +61,7 @@ impl<'t> ExpressionText<'t> {
     pub(super) fn move_to_document(&self, diagnostic: &mut Diagnostic) {
         diagnostic.span = self.span_in_document(Some(diagnostic.span));
 
-        let Some(start) = self.start else { return diagnostic.fix_in_words() };
+        let Some(start) = self.start else { return diagnostic.replace_fix_with_help() };
         for edit in diagnostic.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
             edit.span = edit.span.shifted(start);
         }

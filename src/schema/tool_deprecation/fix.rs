@@ -28,9 +28,12 @@ impl DeprecatedItem<'_> {
         }
 
         if replacement.key.is_some() {
-            Ok(Fix::risky(format!("move it into `{name}`"), self.move_into_object(name)?))
+            Ok(Fix::unsafe_edits(format!("move it into `{name}`"), self.move_into_object(name)?))
         } else {
-            Ok(Fix::risky(format!("replace it with `{name}`"), rename(self.node, replacement)?))
+            Ok(Fix::unsafe_edits(
+                format!("replace it with `{name}`"),
+                rename(self.node, replacement)?,
+            ))
         }
     }
 

@@ -111,7 +111,7 @@ fn read_constructor(expr: &Expression) -> Result<TypeConstructor<'_>, Box<Diagno
     {
         let mut diagnostic = invalid_type::invalid_constructor(span, &call.name.name);
         // A fix for the name would replace the whole call.
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
         return Err(invalid_schema::type_expression(diagnostic).into());
     }
 

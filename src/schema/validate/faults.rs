@@ -122,7 +122,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     ) -> Diagnostic {
         let mut diagnostic = fault.diagnostic(context);
         if diagnostic.suggestion().is_some_and(|name| !self.fits_name(fault, name, context.body)) {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
 
         // The blocks of a user's schema can mean anything.
@@ -156,7 +156,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             && !taken_names.contains(&new_name)
             && self.fits_name(fault, new_name, body);
         let edit = Edit::replace(self.document.without_quotes(name.span), new_name);
-        fits.then(|| Fix::risky(title, [edit]).suggesting(new_name))
+        fits.then(|| Fix::unsafe_edits(title, [edit]).suggesting(new_name))
     }
 
     /// Checks whether the value or the labels of an unknown item may fit the item `name` of a body.

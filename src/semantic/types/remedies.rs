@@ -121,7 +121,8 @@ impl OperationRemedy {
 
         match &self.replacement {
             Some(replacement) if is_movable() => {
-                diagnostic.set_fix(Fix::risky(&self.help, [Edit::replace(span, replacement)]));
+                diagnostic
+                    .set_fix(Fix::unsafe_edits(&self.help, [Edit::replace(span, replacement)]));
             }
             _ => diagnostic.set_help(&self.help),
         }

@@ -29,7 +29,7 @@ fn diagnostics(text: &str, file_type: FileType) -> Vec<(Level, Diagnostic)> {
         // These lints only depend on the text. `fix_hcl.rs` tests them more strictly.
         let of_text = matches!(diagnostic.lint, "mixed-line-endings" | "byte-order-mark");
         if !ours || of_text {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         (level, diagnostic)
     };

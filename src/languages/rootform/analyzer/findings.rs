@@ -74,7 +74,7 @@ fn diagnose(finding: &Finding, context: Option<&FindingContext<'_>>) -> Diagnost
         }
         (RootQuestion::ComparedAttribute(name), RootKind::Dialect) => {
             if finding.target.as_ref().is_some_and(|to| identity_lacks(to, name, root)) {
-                diagnostic.fix_in_words();
+                diagnostic.replace_fix_with_help();
             }
         }
         (RootQuestion::MissingOwner { kind, name }, RootKind::Pack) => {

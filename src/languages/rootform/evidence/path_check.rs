@@ -284,7 +284,7 @@ impl PathChecker<'_, '_> {
         if let Some(fix) = &diagnostic.fix
             && fix.edits.iter().any(|edit| creates_duplicate(self.context, self.read, edit))
         {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
 
         let schema_label = label.to_string();

@@ -156,7 +156,7 @@ impl<'t> FileDecoder<'_, 't> {
         let edit = Edit::replace(self.document.without_quotes(unknown.span), new_name);
         if intended_names.iter().any(is_missing) {
             return diagnostic
-                .fix(Fix::risky(unknown_attribute::help_for_missing(new_name), [edit]));
+                .fix(Fix::unsafe_edits(unknown_attribute::help_for_missing(new_name), [edit]));
         }
 
         // An optional attribute is never missing.

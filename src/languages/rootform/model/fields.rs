@@ -222,7 +222,7 @@ impl<'t> FileDecoder<'_, 't> {
         }
 
         let string = in_quotes(steps);
-        Some(Fix::risky(format!("write `{string}`"), [Edit::replace(item.span(), string)]))
+        Some(Fix::unsafe_edits(format!("write `{string}`"), [Edit::replace(item.span(), string)]))
     }
 
     /// Reports and removes the repeated `strings` of a list with these `elements`.

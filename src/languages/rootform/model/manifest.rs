@@ -128,8 +128,10 @@ impl<'t> FileDecoder<'_, 't> {
             && let Some(diagnostic) = self.diagnostics.get_mut(first_diagnostic)
         {
             let string = format!("\"{version}\"");
-            diagnostic
-                .set_fix(Fix::risky(format!("write `{string}`"), [Edit::replace(span, string)]));
+            diagnostic.set_fix(Fix::unsafe_edits(
+                format!("write `{string}`"),
+                [Edit::replace(span, string)],
+            ));
         }
         None
     }

@@ -90,7 +90,7 @@ impl<'t> FileDecoder<'_, 't> {
             let string = format!("\"{constraint}\"");
             let purpose = if clauses == source { " to allow only this version" } else { "" };
             let title = format!("write `{string}`{purpose}");
-            diagnostic.set_fix(Fix::risky(title, [Edit::replace(span, string)]));
+            diagnostic.set_fix(Fix::unsafe_edits(title, [Edit::replace(span, string)]));
         }
     }
 }
@@ -105,7 +105,7 @@ fn check_address(provider: &Block<'_>) -> Option<Diagnostic> {
 /// Returns the fix for a `label` like `aws`, which is the name of a built-in provider.
 fn add_namespace(label: &Name<'_>) -> Option<Fix> {
     let address = format!("\"{}\"", built_in_named(&label.text)?);
-    Some(Fix::risky(format!("write `{address}`"), [Edit::replace(label.span, address)]))
+    Some(Fix::unsafe_edits(format!("write `{address}`"), [Edit::replace(label.span, address)]))
 }
 
 /// Returns the diagnostic for a version constraint that is invalid or allows no version.
@@ -136,7 +136,7 @@ fn invalid_constraint(constraint: &Static<'_>, reason: String) -> Diagnostic {
     // `version = "~> 6.0"`
     let fix = translate_constraint(text).map(|translation| {
         let title = format!("write `{translation}`");
-        Fix::risky(title, [Edit::replace(constraint.inner(), translation)])
+        Fix::unsafe_edits(title, [Edit::replace(constraint.inner(), translation)])
     });
     invalid_provider::constraint(constraint.span, reason).fix_if_any(fix)
 }

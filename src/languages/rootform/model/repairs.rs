@@ -38,7 +38,7 @@ impl<'t> FileDecoder<'_, 't> {
                     [block] => self.move_into(block, attribute),
                     _ => None,
                 };
-                Some(Fix::risky("move it into the `match` block", edits?))
+                Some(Fix::unsafe_edits("move it into the `match` block", edits?))
             }
             // rule = aws.rule.subnet
             Fault::UnknownAttribute(attribute)
@@ -54,7 +54,7 @@ impl<'t> FileDecoder<'_, 't> {
                     && body.is_only_item_with_its_name(fault) =>
             {
                 let title = format!("write `{} {{ attributes = […] }}`", declared.block_type);
-                Some(Fix::risky(title, [self.convert_to_block(attribute, "attributes")?]))
+                Some(Fix::unsafe_edits(title, [self.convert_to_block(attribute, "attributes")?]))
             }
             _ => None,
         }
@@ -128,7 +128,7 @@ impl<'t> FileDecoder<'_, 't> {
         let code = format!("type = \"{}\"", label.text);
         let mut edits = Vec::from(self.remove_labels(block)?);
         edits.extend(self.document.edit(block.span).insert(&code, edit::Position::First)?);
-        Some(Fix::risky(format!("replace the label with `{code}`"), edits))
+        Some(Fix::unsafe_edits(format!("replace the label with `{code}`"), edits))
     }
 
     /// Checks whether a block has an item with this `name`, or with a typo of it.
@@ -153,7 +153,7 @@ impl<'t> FileDecoder<'_, 't> {
             _ => self.is_plain_string(item),
         };
         let edit = Edit::replace(list.span(), &text[item.span().range()]);
-        is_valid.then(|| Fix::risky("remove the brackets", [edit]))
+        is_valid.then(|| Fix::unsafe_edits("remove the brackets", [edit]))
     }
 
     /// Returns the fix for a link whose `as` and `to` have each other's values. `name` is the position of its `as`.
@@ -165,7 +165,7 @@ impl<'t> FileDecoder<'_, 't> {
 
         let edits = [(first, second), (second, first)]
             .map(|(old, new)| Edit::replace(old.span(), &self.text()[new.span().range()]));
-        Some(Fix::risky("swap the values of `as` and `to`", edits))
+        Some(Fix::unsafe_edits("swap the values of `as` and `to`", edits))
     }
 
     /// Returns the fix for `concept = aws.rule.subnet` in the `body` of a target.
@@ -185,7 +185,7 @@ impl<'t> FileDecoder<'_, 't> {
 
         let rename = Edit::replace(self.document.without_quotes(attribute.name.span), "rules");
         let [open, close] = Edit::around(attribute.value.span(), "[", "]");
-        Some(Fix::risky("select a rule with `rules = […]`", [rename, open, close]))
+        Some(Fix::unsafe_edits("select a rule with `rules = […]`", [rename, open, close]))
     }
 
     /// Gives a `fix` to the diagnostic at this `index`, unless it would delete a comment.

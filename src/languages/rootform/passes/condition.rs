@@ -102,7 +102,7 @@ impl<'a, 't> Source<'a, 't> {
         }
 
         match attribute.remove(Comments::Keep) {
-            Some(edit) => diagnostic.fix(Fix::risky(title, [edit])),
+            Some(edit) => diagnostic.fix(Fix::unsafe_edits(title, [edit])),
             None => diagnostic.help(title),
         }
     }

@@ -188,7 +188,7 @@ pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> F
     let mut index = FileIndex::of(&file);
     index.findings = Finding::take_all(&mut report.diagnostics, &file);
     if !syntax_errors.is_empty() {
-        index.findings.iter_mut().for_each(|finding| finding.draft.fix_in_words());
+        index.findings.iter_mut().for_each(|finding| finding.draft.replace_fix_with_help());
     }
     if !file.dialects.is_empty() {
         index.bindings = ProviderBinding::read_all(document).unwrap_or_default();

@@ -155,7 +155,7 @@ impl Key {
             None => Edit::insert(self.span.start as usize, format!("{built_in}.")),
         };
         let kind = self.kind.word();
-        Some(Fix::risky(format!("use the built-in `{built_in}.{kind}.{name}`"), [edit]))
+        Some(Fix::unsafe_edits(format!("use the built-in `{built_in}.{kind}.{name}`"), [edit]))
     }
 }
 

@@ -278,7 +278,8 @@ impl<'t> AssertionChecker<'_, '_, 't> {
         if self.report.diagnostics.len() > first_diagnostic
             && let Some(edits) = self.move_parenthesis(span, call)
         {
-            self.report.diagnostics[first_diagnostic].set_fix(Fix::risky("move the `)`", edits));
+            self.report.diagnostics[first_diagnostic]
+                .set_fix(Fix::unsafe_edits("move the `)`", edits));
         }
         Some(result)
     }
@@ -325,8 +326,9 @@ impl<'t> AssertionChecker<'_, '_, 't> {
             }
         };
         let edits = Edit::around(span, format!("{function}("), ")");
-        self.report
-            .push(diagnostic.fix(Fix::risky(format!("write `{function}({source})`"), edits)));
+        self.report.push(
+            diagnostic.fix(Fix::unsafe_edits(format!("write `{function}({source})`"), edits)),
+        );
     }
 
     /// Checks the argument of `exists` or `length`, which must be a query.

@@ -149,6 +149,6 @@ impl StringIndex<'_> {
 
     fn fix(&self) -> Fix {
         let attribute = format!(".{}", self.key);
-        Fix::risky(format!("write `{attribute}`"), [Edit::replace(self.span, attribute)])
+        Fix::unsafe_edits(format!("write `{attribute}`"), [Edit::replace(self.span, attribute)])
     }
 }

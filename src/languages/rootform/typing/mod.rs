@@ -52,7 +52,7 @@ impl<'a> Report<'a> {
         let changes_comments =
             |edit: &Edit| comments(self.source(edit.span)) != comments(&edit.text);
         if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(changes_comments) {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         self.diagnostics.push(diagnostic);
     }

@@ -387,7 +387,7 @@ fn wrong_root(traversal: &Traversal, position: PathPosition) -> Diagnostic {
         let title = format!("write `target.{}`; `target` is the resource to link to", name.text);
         let edit = Edit::replace(root.span.to(*span), format!("target.{}", name.text));
         let question = RootQuestion::ComparedAttribute(name.text.to_string());
-        return diagnostic.fix(Fix::risky(title, [edit])).pending(question);
+        return diagnostic.fix(Fix::unsafe_edits(title, [edit])).pending(question);
     }
 
     if is_match_attribute(traversal, position) {
@@ -465,7 +465,7 @@ fn legacy_index(span: Span, index: i64, steps: &[Step]) -> Diagnostic {
 
     let mut diagnostic = invalid_reference::legacy_index(span, index, edits);
     if has_invalid_name {
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
     }
     diagnostic
 }

@@ -169,7 +169,7 @@ impl PredicateChecker<'_, '_> {
         let expected = !negation.is_odd;
         let edit = Edit::replace(span, format!("{path} == {expected}"));
         diagnostic
-            .fix(Fix::risky(format!("compare it with `{expected}`"), [edit]))
+            .fix(Fix::unsafe_edits(format!("compare it with `{expected}`"), [edit]))
             .pending(PathQuestion::AsCondition { steps: written(&traversal.steps) })
     }
 

@@ -46,7 +46,7 @@ impl ReferenceNames<'_, '_> {
         // Only offer the fix if the rest of the reference is valid.
         let lacks_owner = symbol.owner.is_none() && self.position.in_policy();
         if !has_expected_kind || lacks_owner || invalid_names.next().is_some() {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         Some(diagnostic)
     }

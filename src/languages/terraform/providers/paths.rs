@@ -239,7 +239,7 @@ impl<'a> SchemaCursor<'a> {
 
     /// Rejects the index in `metadata[0].name`, after the list has become a single object.
     fn reject_former_index(&self, span: Span) -> StepOutcome {
-        let fix = Fix::risky("remove the index", [Edit::delete(span)]).migration();
+        let fix = Fix::unsafe_edits("remove the index", [Edit::delete(span)]).migration();
         self.reject(invalid_index::index_on_former_list(span, &self.member.name).fix(fix))
     }
 

@@ -67,7 +67,7 @@ impl SchemaBinder<'_> {
 
             let expected_type = member.constraint();
             if convert(&value, &expected_type).is_err() {
-                diagnostic.fix_in_words();
+                diagnostic.replace_fix_with_help();
             } else if is_known_to_fit(&value, &expected_type) {
                 let unknown_name = document.text()[diagnostic.span.range()].trim_matches('"');
                 diagnostic.confirm_suggestion(unknown_name, &member.name);

@@ -121,7 +121,7 @@ impl SchemaFit {
         mut diagnostic: Diagnostic,
         path: &[&str],
     ) -> Option<Diagnostic> {
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
 
         Some(match self.provider.history_of(self.kind, path, &self.constraints) {
             NameHistory::Unknown => return None,

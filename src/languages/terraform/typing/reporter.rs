@@ -208,7 +208,7 @@ impl ModuleReporter {
         if finding.diagnostic.lint != exposed_value::NAME {
             finding.diagnostic = finding.diagnostic.likely_mistake();
         }
-        finding.diagnostic.fix_in_words();
+        finding.diagnostic.replace_fix_with_help();
         self.report_with_causes(finding, origin, causes);
     }
 

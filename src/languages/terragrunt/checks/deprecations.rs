@@ -78,8 +78,8 @@ pub(super) fn check_remote_state<'a>(checker: &mut TableChecker<'a>, block: Tabl
 
         if key.text == "lock_table" && !has_new_name && !config.node.is_json() {
             let title = "replace it with `dynamodb_table`, and run `terragrunt init -reconfigure`";
-            diagnostic =
-                diagnostic.fix(Fix::risky(title, [Edit::replace(key.span, "dynamodb_table")]));
+            diagnostic = diagnostic
+                .fix(Fix::unsafe_edits(title, [Edit::replace(key.span, "dynamodb_table")]));
         }
         checker.report(config, diagnostic.quoting_no_secret());
     }

@@ -38,7 +38,7 @@ pub(super) fn fix(include: TableItem<'_>) -> Option<Fix> {
     let syntax = if labels.len() == 1 { IncludeSyntax::Bare } else { IncludeSyntax::EmptyIndex };
     let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
     edits.extend(reference_edits(document, label, syntax)?);
-    Some(Fix::risky(format!("add the label `{label}`"), edits))
+    Some(Fix::unsafe_edits(format!("add the label `{label}`"), edits))
 }
 
 /// Returns the edits that add `label` to the references to the unlabeled `include`, or `None` if a use of

@@ -39,7 +39,7 @@ pub(super) fn fix(switch: TableItem<'_>, files: Files<'_>) -> Option<Fix> {
 
     let edits =
         [Edit::replace(switch.key().span, MERGE_STRATEGY), Edit::replace(switch.span(), strategy)];
-    Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
+    Some(Fix::unsafe_edits(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
 }
 
 /// Checks whether all allowed releases have [`MERGE_STRATEGY`].

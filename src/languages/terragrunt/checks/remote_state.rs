@@ -165,7 +165,7 @@ pub(super) fn check_settings<'a>(checker: &mut TableChecker<'a>, block: TableIte
     for mut diagnostic in diagnostics.into_values().flatten() {
         let is_unused =
             !units.is_empty() && units.iter().all(|unit| ignores_settings(unit, path, files));
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
         checker.report(config, diagnostic.likely_mistake_if(is_unused));
     }
 }

@@ -108,7 +108,7 @@ impl UpgradeOutcome {
 fn explain_missing_fix(mut diagnostic: Diagnostic) -> Diagnostic {
     if !diagnostic.explains_missing_fix() {
         // An upgrade only applies migrations. The title of any other fix becomes the help.
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
         diagnostic.refuse_fix(MigrationRefusal::Unknown);
     }
     diagnostic

@@ -92,7 +92,7 @@ impl<'a> Inference<'a> {
             parameter.is_some_and(|parameter| convert(value, &parameter.value_type).is_ok())
         };
         if arguments.len() < suggested.min_arguments || !arguments.iter().enumerate().all(fits) {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
     }
 

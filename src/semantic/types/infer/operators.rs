@@ -243,7 +243,7 @@ impl<'a> Inference<'a> {
             });
         let start = if continues_sum { inner_start } else { self.problems.len() };
         for problem in &mut self.problems[start..] {
-            problem.diagnostic.fix_in_words();
+            problem.diagnostic.replace_fix_with_help();
         }
 
         let operator = operator.as_str();

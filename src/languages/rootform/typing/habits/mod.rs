@@ -198,8 +198,10 @@ impl ConditionPart {
         let call = format!("{function}({query})");
 
         let example = if function == "length" { format!("{call} > 0") } else { call.clone() };
-        let fix =
-            Fix::risky(format!("pass the query to `{function}()`"), [self.replace_with(&call)]);
+        let fix = Fix::unsafe_edits(
+            format!("pass the query to `{function}()`"),
+            [self.replace_with(&call)],
+        );
         Expected::Assert.accepts_source(&example).then_some(fix)
     }
 

@@ -48,7 +48,7 @@ pub(super) fn second_comparison(
     let subject = &text[subject.span.range()];
     let edit = Edit::insert(value.span.start as usize, format!("{subject} == "));
     kind.accepts_source(&format!("{subject} == 0"))
-        .then(|| Fix::risky("repeat the comparison for this value", [edit]))
+        .then(|| Fix::unsafe_edits("repeat the comparison for this value", [edit]))
 }
 
 /// Checks for a number, or for a string that is not a condition in quotes. `"false"` is a common value of tags.
@@ -152,7 +152,7 @@ impl ConditionPart {
         }
 
         let string = format!("\"{text}\"");
-        Some(Fix::risky(
+        Some(Fix::unsafe_edits(
             format!("if it is a string, write `{string}`"),
             [self.replace_with(&string)],
         ))
@@ -176,6 +176,6 @@ impl ConditionPart {
         } else {
             self.replace_with(code)
         };
-        Some(Fix::risky(title, [edit]))
+        Some(Fix::unsafe_edits(title, [edit]))
     }
 }

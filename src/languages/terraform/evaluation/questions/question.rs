@@ -332,7 +332,7 @@ impl Question<'_> {
         let mut mistakes = Vec::new();
         for finding in problems.findings {
             let mut mistake = finding.diagnostic.with_note_in_help();
-            mistake.fix_in_words();
+            mistake.replace_fix_with_help();
             mistakes.push(self.file.relocate(mistake));
         }
         (RunAnswer { value, mistakes, notes: Vec::new() }, problems.omissions)

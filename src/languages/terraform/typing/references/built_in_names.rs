@@ -29,7 +29,7 @@ pub(super) fn resolve_built_in(
     let Some(name) = reference.name(0) else {
         let mut diagnostic = invalid_reference::incomplete(reference.span, root, "NAME");
         if evaluator.context.count_index.is_none() || !reference.steps.is_empty() {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         return report_invalid(evaluator, diagnostic);
     };
@@ -81,7 +81,7 @@ pub(super) fn resolve_self(
             // In `self.value`, the attribute is as foreign as `self`.
             let mut diagnostic = diagnostic.write(reference.span, &owner.symbol.address);
             if reference.name(0) == Some("value") {
-                diagnostic.fix_in_words();
+                diagnostic.replace_fix_with_help();
             }
             return report_invalid(evaluator, diagnostic);
         }
@@ -122,7 +122,10 @@ fn with_correction(
     let span = reference.span_to(1);
     let written = format!("{}.{}", reference.root, reference.name(0).unwrap_or_default());
     let fix = |code| {
-        Fix::risky(format!("write `{code}` instead of `{written}`"), [Edit::replace(span, code)])
+        Fix::unsafe_edits(
+            format!("write `{code}` instead of `{written}`"),
+            [Edit::replace(span, code)],
+        )
     };
     diagnostic.fix_if_any(code.filter(|_| span.len() == written.len()).map(fix))
 }

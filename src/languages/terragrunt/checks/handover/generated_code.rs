@@ -266,7 +266,7 @@ impl FileCheck<'_> {
         let copy = self.code.copy;
         let parsed = version.parsed(copy.files);
 
-        diagnostic.fix_in_words();
+        diagnostic.replace_fix_with_help();
 
         // Inference hides all values of generated code, but a message can still quote its source.
         let attribute =

@@ -98,7 +98,7 @@ fn check_names<'a>(
 
         // Renaming the key would replace the value from an include or a merged local.
         if suggestion.is_some_and(|variable| is_input(variable, unit, files)) {
-            diagnostic.fix_in_words();
+            diagnostic.replace_fix_with_help();
         }
         let module_path = files.shown_with_dots(module_directory).with_slashes();
         diagnostics.push(diagnostic.label(unknown_argument::ignored_by(&module_path)));

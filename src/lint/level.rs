@@ -292,7 +292,7 @@ impl Levels {
     }
 
     /// Returns the level of a diagnostic, which is usually the level of its lint. For a
-    /// [warning](Diagnostic::likely_mistake) it is at most warn, unless the level of the lint or of `mistakes` was set.
+    /// [likely mistake](Diagnostic::likely_mistake) it is at most warn, unless the level of the lint or of `mistakes` was set.
     fn configured_for(&self, diagnostic: &Diagnostic) -> Level {
         let Some(position) = LintDeclaration::position(diagnostic.lint) else {
             return self.level(diagnostic.lint);

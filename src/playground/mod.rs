@@ -67,7 +67,7 @@ fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
 
 fn problems(project: &Project) -> Vec<PlaygroundProblem> {
     let mut problems = Vec::new();
-    for file in sorted_diagnostics(project) {
+    for file in reported_file(project) {
         let offsets = Utf16Offsets::new(file.text);
         for (level, diagnostic) in &file.diagnostics {
             problems.push(PlaygroundProblem::new(file.path, &offsets, *level, diagnostic));
@@ -77,7 +77,7 @@ fn problems(project: &Project) -> Vec<PlaygroundProblem> {
 }
 
 /// Returns the diagnostics in the order of their files and positions.
-fn sorted_diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
+fn reported_file(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
     project.reported().map(|mut file| {
         file.diagnostics.sort_by_key(|(_, diagnostic)| diagnostic.span.start);
         file
@@ -185,7 +185,7 @@ fn run_action(
 
 /// Returns the files that the fix of the problem with this index changes.
 fn fix_problem(project: &Project, mut index: usize) -> Option<Vec<PlaygroundFile>> {
-    for file in sorted_diagnostics(project) {
+    for file in reported_file(project) {
         if let Some((_, diagnostic)) = file.diagnostics.get(index) {
             let mut changes = Vec::new();
             if !diagnostic.fix.as_ref()?.edits.is_empty() {

@@ -3,7 +3,7 @@
 use super::Project;
 use crate::diagnostic::Level;
 use crate::report::unchecked::UncheckedFile;
-use crate::report::{Counts, FileReport, Format, Reporter, Style, UncheckedParts};
+use crate::report::{Counts, Format, ReportedFile, Reporter, Style, UncheckedParts};
 use crate::text::PathText;
 
 impl Project {
@@ -15,7 +15,7 @@ impl Project {
         let mut reporter = Reporter::new(format, Style::default());
         let mut text = reporter.begin_with(&self.custom_lints()).into_owned();
         let mut counts = Counts::default();
-        let mut add = |report: &FileReport<'_>| {
+        let mut add = |report: &ReportedFile<'_>| {
             counts += report.counts();
             text += &reporter.file(report);
         };
@@ -31,7 +31,7 @@ impl Project {
         }
         for file in self.reported() {
             let path = file.path.with_slashes();
-            add(&FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive));
+            add(&ReportedFile::new(&path, file.text, file.diagnostics).hiding(file.sensitive));
         }
 
         let not_checked =

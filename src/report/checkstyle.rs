@@ -2,7 +2,7 @@
 
 use super::root::ReviewedPath;
 use super::xml::escaped;
-use super::{FileReport, Root, headline};
+use super::{ReportedFile, Root, headline};
 use crate::source::text::{LineIndex, Position};
 use std::fmt::Write as _;
 
@@ -14,7 +14,7 @@ pub(super) const BEGIN: &str =
 pub(super) const END: &str = "</checkstyle>\n";
 
 /// Appends the element for `report`.
-pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
+pub(super) fn render(report: &ReportedFile<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     let ReviewedPath { file, suffix } = root.reviewed_path(report.path);
 

@@ -1,6 +1,6 @@
 //! The concise format, with one line per diagnostic: `path:line:col: level[name] message (CODE)`.
 
-use super::{FileReport, Style, code_for_people, escape, logs, with_code};
+use super::{ReportedFile, Style, code_for_people, escape, logs, with_code};
 use crate::diagnostic::Level;
 use crate::diagnostic::facts::PathBase;
 use crate::source::text::{LineIndex, Position};
@@ -11,7 +11,7 @@ const ERROR: anstyle::Style = AnsiColor::BrightRed.on_default().bold();
 const WARNING: anstyle::Style = AnsiColor::Yellow.on_default().bold();
 
 /// Appends the diagnostics of `report`.
-pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
+pub(super) fn render(report: &ReportedFile<'_>, style: Style, out: &mut String) {
     let index = LineIndex::new(report.text);
 
     // A path such as `::error::a.tf` would start a command in the log of a CI service.

@@ -5,7 +5,7 @@
 //! ```
 
 use super::omissions::{OmissionNotice, describe_omission};
-use super::{FileReport, Root, escape, further_lines, headline, logs};
+use super::{ReportedFile, Root, escape, further_lines, headline, logs};
 use crate::diagnostic::omission::OmissionKind;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::source::text::{LineIndex, Position};
@@ -19,7 +19,7 @@ const MAX_OMISSIONS: usize = 20;
 const MAX_MESSAGE_LENGTH: usize = 4096;
 
 /// Appends the diagnostics of `report`.
-pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
+pub(super) fn render(report: &ReportedFile<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     let path = root.path(report.path);
     let file = escape_property(&root.reviewed_path(report.path).file);

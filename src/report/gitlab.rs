@@ -3,7 +3,7 @@
 use super::fingerprint::Fingerprinter;
 use super::list::DiagnosticList;
 use super::root::ReviewedPath;
-use super::{FileReport, Root, headline};
+use super::{ReportedFile, Root, headline};
 use crate::diagnostic::Level;
 use crate::source::text::LineIndex;
 use serde::Serialize;
@@ -13,7 +13,7 @@ pub(super) const BEGIN: &str = "[";
 
 /// Appends the diagnostics of `report`.
 pub(super) fn render(
-    report: &FileReport<'_>,
+    report: &ReportedFile<'_>,
     root: &Root,
     list: &mut DiagnosticList,
     out: &mut String,

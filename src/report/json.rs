@@ -9,7 +9,7 @@
 
 use super::list::{DiagnosticList, to_json};
 use super::related::RelatedLines;
-use super::{Counts, FileReport, group_of, safety_name};
+use super::{Counts, ReportedFile, group_of, safety_name};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::omission::Omission;
 use crate::diagnostic::{Diagnostic, Level, Related};
@@ -24,7 +24,7 @@ use std::path::{Path, PathBuf};
 pub(super) const BEGIN: &str = "{\"version\": 1, \"diagnostics\": [";
 
 /// Appends the diagnostics of `report`.
-pub(super) fn render(report: &FileReport<'_>, list: &mut DiagnosticList, out: &mut String) {
+pub(super) fn render(report: &ReportedFile<'_>, list: &mut DiagnosticList, out: &mut String) {
     let file = JsonFile {
         path: report.path,
         index: LineIndex::new(report.text),

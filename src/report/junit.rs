@@ -6,7 +6,7 @@
 use super::list::DiagnosticList;
 use super::omissions::{OmissionNotice, describe_omission};
 use super::xml::escaped;
-use super::{FileReport, Root, further_lines, headline};
+use super::{ReportedFile, Root, further_lines, headline};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::skipped_file;
 use crate::source::text::{LineIndex, Position};
@@ -24,7 +24,7 @@ const PASSED_SUITE: &str = r#"  <testsuite name="rf" tests="1" failures="0" erro
 "#;
 
 /// Appends the test suite for `report`.
-pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
+pub(super) fn render(report: &ReportedFile<'_>, root: &Root, out: &mut String) {
     let unescaped_path = root.path(report.path);
     let path = escaped(&unescaped_path);
 

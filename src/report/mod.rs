@@ -1,12 +1,11 @@
 //! The output formats of [`Project::report`](crate::project::Project::report).
 
-// A `Reporter` is given one `FileReport` after another, and returns the text to print for each. `Counts` has the totals
+// A `Reporter` is given one `ReportedFile` after another, and returns the text to print for each. `Counts` has the totals
 // of a run.
 mod checkstyle;
 mod concise;
 mod escape;
 mod excerpt;
-mod file_report;
 mod fingerprint;
 mod format;
 pub(crate) mod format_advice;
@@ -23,6 +22,7 @@ pub(crate) mod order;
 mod plain;
 mod redact;
 mod related;
+mod reported_file;
 mod reporter;
 mod root;
 mod sarif;
@@ -37,12 +37,12 @@ pub(crate) mod unformatted;
 mod xml;
 
 pub(crate) use escape::wrapped;
-pub(crate) use file_report::FileReport;
 pub use format::Format;
 pub(crate) use omissions::UncheckedParts;
 pub(crate) use plain::message_with_secrets;
 pub(crate) use plain::{LabeledSpan, message, message_at};
 pub(crate) use redact::masked;
+pub(crate) use reported_file::ReportedFile;
 pub(crate) use reporter::{NotedLints, Reporter};
 pub(crate) use root::Root;
 pub(crate) use summary::Counts;

@@ -1,17 +1,17 @@
 //! The order of diagnostics. In the text format, what matters most comes last, next to the summary.
 
-use super::{FileReport, unformatted};
+use super::{ReportedFile, unformatted};
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lint;
 use std::mem;
 
 /// Sorts diagnostics for a log. Its reader wants to know why the run has failed, so all errors come last.
-pub(crate) fn for_log(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+pub(crate) fn for_log(reports: Vec<ReportedFile<'_>>) -> Vec<ReportedFile<'_>> {
     sort_diagnostics(reports, |level, diagnostic| (level, Importance::of(diagnostic).is_mistake()))
 }
 
 /// Sorts diagnostics for a terminal, which only shows the end. Mistakes come last, even if they are only warnings.
-pub(crate) fn for_terminal(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+pub(crate) fn for_terminal(reports: Vec<ReportedFile<'_>>) -> Vec<ReportedFile<'_>> {
     sort_diagnostics(reports, |level, diagnostic| {
         let importance = if is_advice(level, diagnostic) {
             Importance::Advice
@@ -23,7 +23,7 @@ pub(crate) fn for_terminal(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> 
 }
 
 /// Sorts diagnostics for GitHub, which only keeps the first ten annotations of each level. Mistakes come first.
-pub(crate) fn for_annotations(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+pub(crate) fn for_annotations(reports: Vec<ReportedFile<'_>>) -> Vec<ReportedFile<'_>> {
     sort_diagnostics(reports, |level, diagnostic| {
         (is_advice(level, diagnostic), !Importance::of(diagnostic).is_mistake())
     })
@@ -36,9 +36,9 @@ pub(crate) fn is_advice(level: Level, diagnostic: &Diagnostic) -> bool {
 
 /// Splits the report of each file by the ranks of its diagnostics, and sorts the parts. The order within a rank stays.
 fn sort_diagnostics<Rank: Ord + Copy>(
-    reports: Vec<FileReport<'_>>,
+    reports: Vec<ReportedFile<'_>>,
     rank_of: fn(Level, &Diagnostic) -> Rank,
-) -> Vec<FileReport<'_>> {
+) -> Vec<ReportedFile<'_>> {
     let mut parts = Vec::with_capacity(reports.len());
     for mut report in reports {
         let mut remaining = mem::take(&mut report.diagnostics);

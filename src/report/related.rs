@@ -1,6 +1,6 @@
 //! Lines of the other files that the diagnostics of a file refer to.
 
-use super::FileReport;
+use super::ReportedFile;
 use crate::diagnostic::RelatedFile;
 use crate::source::text::LineIndex;
 use foldhash::HashMap;
@@ -11,7 +11,7 @@ pub(super) struct RelatedLines<'a>(HashMap<*const RelatedFile, LineIndex<'a>>);
 
 impl<'a> RelatedLines<'a> {
     /// Indexes the files that have a related place, or an edit of a fix, in `report`.
-    pub(super) fn new(report: &'a FileReport<'_>) -> Self {
+    pub(super) fn new(report: &'a ReportedFile<'_>) -> Self {
         let mut lines = Self(HashMap::default());
         for (_, diagnostic) in report.diagnostics() {
             for file in diagnostic.related.iter().filter_map(|related| related.file.as_deref()) {

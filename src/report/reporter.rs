@@ -2,7 +2,7 @@
 
 use super::list::DiagnosticList;
 use super::{
-    Counts, FileReport, Format, Root, Style, UncheckedParts, checkstyle, concise, github, gitlab,
+    Counts, Format, ReportedFile, Root, Style, UncheckedParts, checkstyle, concise, github, gitlab,
     json, junit, logs, sarif, text,
 };
 use crate::diagnostic::Diagnostic;
@@ -87,7 +87,7 @@ impl Reporter {
 
     /// Returns the part of the report for one file. Must be called in the order in which files are
     /// shown.
-    pub(crate) fn file(&mut self, report: &FileReport<'_>) -> String {
+    pub(crate) fn file(&mut self, report: &ReportedFile<'_>) -> String {
         if report.diagnostics.is_empty() {
             return String::new();
         }
@@ -112,7 +112,7 @@ impl Reporter {
     }
 
     /// Returns a reporter that can write `report` in another thread. `self` continues as if it had written `report`.
-    pub(crate) fn fork(&mut self, report: &FileReport<'_>) -> Self {
+    pub(crate) fn fork(&mut self, report: &ReportedFile<'_>) -> Self {
         let fork = self.clone();
         for (_, diagnostic) in &report.diagnostics {
             self.noted_lints.insert(diagnostic.lint);

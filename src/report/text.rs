@@ -7,7 +7,7 @@ use super::snippet::{
     snippet_level,
 };
 use super::{
-    FileReport, NotedLints, Style, code_for_people, escape, suggestion, unformatted, with_code,
+    NotedLints, ReportedFile, Style, code_for_people, escape, suggestion, unformatted, with_code,
 };
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Diagnostic, Level, Related, RelatedFile};
@@ -17,7 +17,7 @@ use annotate_snippets::{AnnotationKind, Group, Level as SnippetLevel, Message};
 
 /// Appends the diagnostics of `report`, each followed by an empty line.
 pub(super) fn render(
-    report: &FileReport<'_>,
+    report: &ReportedFile<'_>,
     style: Style,
     noted_lints: &mut NotedLints,
     out: &mut String,

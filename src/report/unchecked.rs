@@ -1,7 +1,7 @@
 //! Files that were not checked. Each is reported like a diagnostic at its start, so that it does not
 //! look clean. Unlike `skipped-file`, `unchecked-file` is not a lint, and its level cannot be set.
 
-use super::FileReport;
+use super::ReportedFile;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::messages::skipped_file;
@@ -40,9 +40,9 @@ impl UncheckedFile {
     }
 
     /// Returns a report with the cause as its only diagnostic.
-    pub(crate) fn report(&self) -> FileReport<'_> {
+    pub(crate) fn report(&self) -> ReportedFile<'_> {
         let diagnostics = vec![(self.level, self.diagnostic.clone())];
-        let mut report = FileReport::new(&self.path, "", diagnostics);
+        let mut report = ReportedFile::new(&self.path, "", diagnostics);
         report.is_checked = false;
         report
     }

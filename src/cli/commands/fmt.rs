@@ -16,7 +16,7 @@ use crate::diagnostic::omission::{Omission, SkipCause};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::project::SkippedFile;
 use crate::project::{Change, FormatFailure, FormatMode, FormatOutcome, Project, SchemaFailure};
-use crate::report::{FileReport, Format, Reporter, UncheckedParts, omissions};
+use crate::report::{Format, ReportedFile, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::FileType;
 use crate::source::raw_bytes::encode;
 use crate::text::{PathText, counted, listed, quoted};
@@ -431,7 +431,7 @@ fn report_failure(
         FormatFailure::Invalid { path, text, errors } => {
             let path = path.with_slashes();
             let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
-            let report = FileReport::new(&path, &text.text, errors).hiding(&text.sensitive);
+            let report = ReportedFile::new(&path, &text.text, errors).hiding(&text.sensitive);
             output.print_error(&reporter.file(&report));
             Status::Diagnostics
         }

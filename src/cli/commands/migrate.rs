@@ -9,7 +9,7 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::project::{Conflict, Migrated, Overrides, Project};
-use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, omissions};
+use crate::report::{Counts, Format, ReportedFile, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::{FileType, Semantics};
 use crate::text::{PathText, counted};
 use clap::Args;
@@ -156,7 +156,7 @@ fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) ->
     for mut file in project.reported() {
         file.diagnostics.retain(|(level, _)| *level == Level::Deny);
         let path = file.path.with_slashes();
-        let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
+        let report = ReportedFile::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }

@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, Level};
 use crate::lint::Levels;
 use crate::project::OpenError;
 use crate::project::schemas::{InferError, SchemaDocument, infer_schema, schema_documents};
-use crate::report::{Counts, FileReport, Format, Reporter};
+use crate::report::{Counts, Format, ReportedFile, Reporter};
 use crate::source::Source;
 use crate::span::Span;
 use crate::text::{PathText, counted, listed};
@@ -95,7 +95,7 @@ fn print_diagnostics(
     let diagnostics = document.errors().into_iter().map(|error| (levels.of(&error), error));
 
     let path = path.with_slashes();
-    let report = FileReport::new(&path, &document.source.text, diagnostics.collect())
+    let report = ReportedFile::new(&path, &document.source.text, diagnostics.collect())
         .hiding(document.loaded.secrets());
     output.print(reporter.file(&report));
     report.counts()
@@ -146,6 +146,6 @@ fn report_errors(
 ) {
     let path = source.path.with_slashes();
     let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
-    let report = FileReport::new(&path, &source.text, errors).hiding(secrets);
+    let report = ReportedFile::new(&path, &source.text, errors).hiding(secrets);
     output.print_error(&Reporter::new(Format::Text, output.error_style()).file(&report));
 }

@@ -13,14 +13,14 @@ use crate::report::fingerprint::Fingerprinter;
 use crate::report::line_hash::LineHashes;
 use crate::report::list::DiagnosticList;
 use crate::report::related::RelatedLines;
-use crate::report::{FileReport, Root, further_lines, headline, masked, safety_name};
+use crate::report::{ReportedFile, Root, further_lines, headline, masked, safety_name};
 use crate::source::text::{BOM, LineIndex, has_bom, strip_bom};
 use crate::span::Span;
 use crate::text::PathText;
 
 /// Appends the results of `report`.
 pub(in crate::report) fn render(
-    report: &FileReport<'_>,
+    report: &ReportedFile<'_>,
     root: &Root,
     list: &mut DiagnosticList,
     out: &mut String,

@@ -5,7 +5,7 @@ use crate::diagnostic::Level;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lints::CATALOG;
-use crate::report::{Counts, FileReport, Format, Reporter, Style};
+use crate::report::{Counts, Format, ReportedFile, Reporter, Style};
 use crate::span::Span;
 use crate::tests::helpers::snapshot::assert_snapshot;
 use indoc::indoc;
@@ -27,7 +27,7 @@ fn nth(text: &str, needle: &str, nth: usize) -> Span {
     Span::new(at, at + needle.len())
 }
 
-fn render(format: Format, files: &[FileReport<'_>]) -> String {
+fn render(format: Format, files: &[ReportedFile<'_>]) -> String {
     let mut reporter = Reporter::new(format, Style::default());
     let mut out = reporter.begin().into_owned();
     let mut counts = Counts::default();
@@ -40,7 +40,7 @@ fn render(format: Format, files: &[FileReport<'_>]) -> String {
 
 /// Returns files with various diagnostics: different levels, fixes, related locations in the same
 /// and in another file, multi-line and empty spans, and text that needs escaping.
-fn files() -> Vec<FileReport<'static>> {
+fn files() -> Vec<ReportedFile<'static>> {
     let duplicate = Diagnostic::new(
         "duplicate-attribute",
         nth(SERVICE, "port", 1),
@@ -72,7 +72,7 @@ fn files() -> Vec<FileReport<'static>> {
         message: "first defined here".into(),
     });
     vec![
-        FileReport::new(
+        ReportedFile::new(
             "./stack/service, 50%: é.hcl",
             SERVICE,
             vec![
@@ -83,8 +83,8 @@ fn files() -> Vec<FileReport<'static>> {
                 (Level::Deny, end),
             ],
         ),
-        FileReport::new("none.hcl", "", vec![]),
-        FileReport::new("b.hcl", MARKED, vec![(Level::Warn, mark), (Level::Deny, elsewhere)]),
+        ReportedFile::new("none.hcl", "", vec![]),
+        ReportedFile::new("b.hcl", MARKED, vec![(Level::Warn, mark), (Level::Deny, elsewhere)]),
     ]
 }
 
@@ -153,16 +153,16 @@ fn fingerprints_are_unique_and_independent_of_the_line() {
             let diagnostic = Diagnostic::new("unknown-attribute", nth(text, "host", n), "who");
             (Level::Deny, diagnostic)
         };
-        vec![FileReport::new("a.hcl", text, vec![diagnostic(0), diagnostic(1)])]
+        vec![ReportedFile::new("a.hcl", text, vec![diagnostic(0), diagnostic(1)])]
     };
-    let sarif = |files: &[FileReport<'_>]| -> Vec<String> {
+    let sarif = |files: &[ReportedFile<'_>]| -> Vec<String> {
         let log = parsed(&render(Format::Sarif, files));
         let results = log["runs"][0]["results"].as_array().unwrap().clone();
         let prints =
             results.iter().map(|result| result["partialFingerprints"]["rfLint/v1"].to_string());
         prints.collect()
     };
-    let gitlab = |files: &[FileReport<'_>]| -> Vec<String> {
+    let gitlab = |files: &[ReportedFile<'_>]| -> Vec<String> {
         let report = parsed(&render(Format::Gitlab, files));
         let entries = report.as_array().unwrap().iter();
         entries.map(|entry| entry["fingerprint"].as_str().unwrap().to_owned()).collect()
@@ -233,8 +233,8 @@ fn reports_of_a_very_long_line_are_short() {
             (Level::Deny, Diagnostic::new("x", Span::new(at, at + 1), "y"))
         })
     };
-    let short = [FileReport::new("a.hcl", &source[..1000], found(1).collect())];
-    let long = [FileReport::new("a.hcl", &source, found(10_000).collect())];
+    let short = [ReportedFile::new("a.hcl", &source[..1000], found(1).collect())];
+    let long = [ReportedFile::new("a.hcl", &source, found(10_000).collect())];
     for format in [Format::Sarif, Format::Github, Format::Gitlab, Format::Junit] {
         let (short, long) = (render(format, &short).len(), render(format, &long).len());
         assert!(long < 2 * short + 50_000, "{format:?}: {long} bytes, not some {short}");

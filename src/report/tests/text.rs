@@ -3,7 +3,7 @@
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
-use crate::report::{self, FileReport, Format, LabeledSpan, Reporter, Style};
+use crate::report::{self, Format, LabeledSpan, ReportedFile, Reporter, Style};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::tests::helpers::memory::lint_text;
@@ -19,7 +19,7 @@ fn nth(text: &str, needle: &str, nth: usize) -> Span {
     Span::new(at, at + needle.len())
 }
 
-fn render(format: Format, style: Style, files: &[FileReport<'_>]) -> String {
+fn render(format: Format, style: Style, files: &[ReportedFile<'_>]) -> String {
     let mut reporter = Reporter::new(format, style);
     let mut out = reporter.begin().into_owned();
     let mut counts = report::Counts::default();
@@ -31,7 +31,7 @@ fn render(format: Format, style: Style, files: &[FileReport<'_>]) -> String {
 }
 
 fn text(path: &str, source: &str, diagnostics: Vec<(Level, Diagnostic)>) -> String {
-    render(Format::Text, Style::default(), &[FileReport::new(path, source, diagnostics)])
+    render(Format::Text, Style::default(), &[ReportedFile::new(path, source, diagnostics)])
 }
 
 const SERVICE: &str = "\
@@ -75,13 +75,13 @@ fn related_spans_help_and_patch() {
 #[test]
 fn color() {
     let shown =
-        render(Format::Text, COLOR, &[FileReport::new("stack/service.hcl", SERVICE, service())]);
+        render(Format::Text, COLOR, &[ReportedFile::new("stack/service.hcl", SERVICE, service())]);
     assert_snapshot("text_color", &shown);
 }
 
 #[test]
 fn concise() {
-    let files = [FileReport::new("stack/service.hcl", SERVICE, service())];
+    let files = [ReportedFile::new("stack/service.hcl", SERVICE, service())];
     assert_snapshot("concise", &render(Format::Concise, Style::default(), &files));
     assert_snapshot("concise_color", &render(Format::Concise, COLOR, &files));
 }
@@ -95,9 +95,9 @@ fn json() {
     )
     .fix(Fix::safe("remove it", [Edit::delete(Span::new(0, 3))]));
     let files = [
-        FileReport::new("stack/service.hcl", SERVICE, service()),
-        FileReport::new("none.hcl", "", vec![]),
-        FileReport::new(
+        ReportedFile::new("stack/service.hcl", SERVICE, service()),
+        ReportedFile::new("none.hcl", "", vec![]),
+        ReportedFile::new(
             "b.hcl",
             "\u{feff}a = 1",
             vec![(Level::Warn, other), (Level::Deny, elsewhere())],

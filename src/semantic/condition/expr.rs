@@ -1,6 +1,6 @@
 //! The tree that the analysis of conditions reads. It is also the syntax tree of the expressions in Rootform files.
 
-use super::form::Form;
+use super::form::UnsupportedForm;
 use crate::span::{Name, Span};
 use core::fmt::NumBuffer;
 use std::borrow::Cow;
@@ -38,7 +38,7 @@ pub(crate) enum Kind<'t> {
     /// `"${x}"` as a whole value. It does not count as a node either.
     Wrapper(Box<Expr<'t>>),
     /// HCL form that Rootform does not support.
-    Rejected(Form),
+    Rejected(UnsupportedForm),
 }
 
 /// Binary operation.

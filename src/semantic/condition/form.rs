@@ -4,7 +4,7 @@ use crate::syntax::template::WrapperFault;
 
 /// Unsupported form of an expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Form {
+pub(crate) enum UnsupportedForm {
     /// `+`, `-`, `*`, `/` or `%` between two operands.
     Arithmetic,
     /// `-x`
@@ -45,7 +45,7 @@ pub(crate) enum Form {
     Malformed,
 }
 
-impl Form {
+impl UnsupportedForm {
     /// Checks whether this is a traversal with one unsupported part.
     pub(crate) const fn is_in_path(self) -> bool {
         matches!(

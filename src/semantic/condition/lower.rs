@@ -11,7 +11,7 @@
 //! | `length(var.a) > 0` | `length(a) > 0` |
 
 use super::expr::{Binary, Call, Expr, Kind, Operator, Traversal};
-use super::form::Form;
+use super::form::UnsupportedForm;
 use super::hcl::logical_operands;
 use crate::semantic::eval::{Constant, Number, Value, evaluate};
 use crate::semantic::types::{FunctionProperty, STANDARD_FUNCTIONS};
@@ -121,7 +121,9 @@ impl ConditionTranslator<'_> {
                 Kind::Paren(Box::new(self.condition(inner.inner())))
             }
             (Constant::Known(Value::Bool(value)), _) => Kind::Bool(value),
-            (Constant::Known(_) | Constant::Error(_), _) => Kind::Rejected(Form::Malformed),
+            (Constant::Known(_) | Constant::Error(_), _) => {
+                Kind::Rejected(UnsupportedForm::Malformed)
+            }
             (_, Expression::UnaryOp(operation)) if *operation.operator == UnaryOperator::Not => {
                 Kind::Not(Box::new(self.condition(&operation.expr)))
             }
@@ -133,7 +135,7 @@ impl ConditionTranslator<'_> {
 
     fn operation(&mut self, operation: &BinaryOp) -> Kind<'static> {
         let Some(operator) = operator_of(operation) else {
-            return Kind::Rejected(Form::Arithmetic);
+            return Kind::Rejected(UnsupportedForm::Arithmetic);
         };
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
 
@@ -164,7 +166,7 @@ impl ConditionTranslator<'_> {
         let Value::Number(number) = constant else {
             // `x > "5"` converts the string. It is too rare to be worth a code.
             let code = if operator.is_ordering() {
-                Kind::Rejected(Form::Malformed)
+                Kind::Rejected(UnsupportedForm::Malformed)
             } else {
                 Kind::Integer(self.code_of_other(constant))
             };
@@ -219,7 +221,7 @@ impl ConditionTranslator<'_> {
 
         // A rejected form is not the same as any other expression, which is right for `uuid() == uuid()`.
         if calls_any(expression, &may_vary) {
-            return Expr { span, kind: Kind::Rejected(Form::Malformed) };
+            return Expr { span, kind: Kind::Rejected(UnsupportedForm::Malformed) };
         }
 
         let fingerprint = Fingerprint::exact(expression, self.tree.source());

@@ -28,7 +28,7 @@ use simplify::simplify;
 
 /// Reason why hcl-edit rejects a valid expression.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Refusal {
+pub(crate) enum ParserLimitation {
     /// It has more than 64 nested levels, or 128 operators in a row.
     TooDeep,
     /// An object has duplicate keys, or more than 2,000 keys.
@@ -38,7 +38,7 @@ pub(crate) enum Refusal {
     Other,
 }
 
-impl Refusal {
+impl ParserLimitation {
     /// Classifies an error of hcl-edit. Its errors have no kind, so this has to read the message.
     fn from_error(error: &parser::Error) -> Self {
         if error.message().contains("redefined") {
@@ -58,14 +58,15 @@ pub(crate) fn expression(text: &str) -> Option<Expression> {
 }
 
 /// Parses `text` like [`expression`], and returns the reason if hcl-edit rejects it.
-pub(crate) fn parse(text: &str) -> Result<Expression, Refusal> {
+pub(crate) fn parse(text: &str) -> Result<Expression, ParserLimitation> {
     let text = text.trim_end_matches([' ', '\t', '\r', '\n']);
     if has_large_object(text) {
-        return Err(Refusal::Keys);
+        return Err(ParserLimitation::Keys);
     }
 
-    let masked = MaskedHeredocs::new(text).ok_or(Refusal::Other)?;
-    let tree = parse_or_simplify(&masked.text).map_err(|error| Refusal::from_error(&error))?;
+    let masked = MaskedHeredocs::new(text).ok_or(ParserLimitation::Other)?;
+    let tree =
+        parse_or_simplify(&masked.text).map_err(|error| ParserLimitation::from_error(&error))?;
     Ok(masked.restore(tree))
 }
 
@@ -87,18 +88,18 @@ mod tests {
         let deep = format!("{}1{}", "(".repeat(70), ")".repeat(70));
         let chain = format!("1{}", " + 1".repeat(130));
         let large = (0..=MAX_KEYS).fold(String::new(), |text, key| format!("{text}a{key} = 1, "));
-        for (text, refusal) in [
-            ("{ a = 1, a = 2 }", Refusal::Keys),
-            (&format!("[{{ {large} }}]"), Refusal::Keys),
-            (&deep, Refusal::TooDeep),
-            (&chain, Refusal::TooDeep),
-            ("b.12345678901234567890123", Refusal::Other),
-            ("b.00.c", Refusal::Other),
-            ("[1e400, b.12345678901234567890123 # c\n]", Refusal::Other),
-            ("[<<E\nE\n, <<E\nE\n]", Refusal::Other),
-            ("<<E\n\nE\u{c}", Refusal::Other),
+        for (text, limitation) in [
+            ("{ a = 1, a = 2 }", ParserLimitation::Keys),
+            (&format!("[{{ {large} }}]"), ParserLimitation::Keys),
+            (&deep, ParserLimitation::TooDeep),
+            (&chain, ParserLimitation::TooDeep),
+            ("b.12345678901234567890123", ParserLimitation::Other),
+            ("b.00.c", ParserLimitation::Other),
+            ("[1e400, b.12345678901234567890123 # c\n]", ParserLimitation::Other),
+            ("[<<E\nE\n, <<E\nE\n]", ParserLimitation::Other),
+            ("<<E\n\nE\u{c}", ParserLimitation::Other),
         ] {
-            assert_eq!(parse(text), Err(refusal), "{text}");
+            assert_eq!(parse(text), Err(limitation), "{text}");
         }
     }
 

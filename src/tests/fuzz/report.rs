@@ -2,7 +2,7 @@
 //! valid JSON.
 
 use crate::project::Overrides;
-use crate::report::{FileReport, Format, Reporter, Style};
+use crate::report::{Format, ReportedFile, Reporter, Style};
 use crate::tests::helpers::memory::{ALL_LINTS, project};
 
 /// Checks all of these properties for `text`.
@@ -17,7 +17,7 @@ pub(crate) fn assert_reports_are_valid(text: &str) {
     for &format in <Format as clap::ValueEnum>::value_variants() {
         let style =
             Style { color: format == Format::Text && text.len().is_multiple_of(2), width: 60 };
-        let report = FileReport::new("a.rf.hcl", text, diagnostics.clone()).hiding(sensitive);
+        let report = ReportedFile::new("a.rf.hcl", text, diagnostics.clone()).hiding(sensitive);
         assert!(report.diagnostics().is_sorted_by_key(|(_, diagnostic)| diagnostic.span.start));
         let shown = Reporter::new(format, style).file(&report);
         assert!(diagnostics.is_empty() || !shown.is_empty(), "{format:?}");

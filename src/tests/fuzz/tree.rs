@@ -4,7 +4,7 @@
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::span_of;
 use crate::syntax::native::Reader;
-use crate::syntax::parse::{Refusal, parse};
+use crate::syntax::parse::{ParserLimitation, parse};
 use crate::syntax::token::TokenKind;
 
 /// Checks all of these properties for `text`.
@@ -21,8 +21,8 @@ pub(crate) fn assert_trees_fit_text(text: &str) {
         let end = value.trim_end_matches([' ', '\t']).len();
         match parse(value) {
             Ok(tree) => assert_eq!(hcl_edit::Span::span(&tree), Some(0..end), "{value:?}"),
-            Err(Refusal::Other) => assert!(has_heredoc_or_index(value), "{value:?}"),
-            Err(Refusal::TooDeep | Refusal::Keys) => {}
+            Err(ParserLimitation::Other) => assert!(has_heredoc_or_index(value), "{value:?}"),
+            Err(ParserLimitation::TooDeep | ParserLimitation::Keys) => {}
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::diagnostic::Level;
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
 use crate::properties::config;
-use crate::report::{FileReport, Format, Reporter, Style};
+use crate::report::{Format, ReportedFile, Reporter, Style};
 use crate::source::file_types::FileType;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -93,7 +93,7 @@ fn check_any(text: &str) -> Result<(), TestCaseError> {
             check_diagnostics(text, &errors)?;
             let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
             let shown = Reporter::new(Format::Text, Style::default())
-                .file(&FileReport::new("a.hcl", text, errors));
+                .file(&ReportedFile::new("a.hcl", text, errors));
             prop_assert!(shown.contains("--> a.hcl:"), "{shown}");
         }
         Formatted::Rejected(failure) => prop_assert!(joins_numbers(text), "{failure}"),

@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::Level;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::properties::config;
-use crate::report::{FileReport, Format, Reporter, Style};
+use crate::report::{Format, ReportedFile, Reporter, Style};
 use crate::span::Span;
 use proptest::prelude::*;
 
@@ -48,7 +48,7 @@ proptest! {
         let diagnostics = vec![(Level::Deny, diagnostic)];
         for format in [Format::Text, Format::Concise, Format::Json] {
             for color in [false, true] {
-                let report = FileReport::new("a\u{1b}.hcl", &text, diagnostics.clone());
+                let report = ReportedFile::new("a\u{1b}.hcl", &text, diagnostics.clone());
                 let style = Style { color, width: 80 };
                 let shown = Reporter::new(format, style).file(&report);
                 if format != Format::Json {

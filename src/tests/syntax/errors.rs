@@ -3,7 +3,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::Level;
-use crate::report::{FileReport, Format, Reporter, Style};
+use crate::report::{Format, ReportedFile, Reporter, Style};
 use crate::source::text::LineIndex;
 use crate::syntax::native::Reader;
 use crate::tests::helpers::snapshot::assert_snapshot;
@@ -378,7 +378,7 @@ fn show(name: &str, text: &str) {
     let diagnostics = Reader::default().read(text);
     let diagnostics = diagnostics.into_iter().map(|diagnostic| (Level::Deny, diagnostic)).collect();
     let mut reporter = Reporter::new(Format::Text, Style::default());
-    let shown = reporter.file(&FileReport::new("service.hcl", text, diagnostics));
+    let shown = reporter.file(&ReportedFile::new("service.hcl", text, diagnostics));
     assert_snapshot(&format!("mistake_{name}"), &shown);
 }
 

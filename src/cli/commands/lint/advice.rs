@@ -9,7 +9,7 @@
 use crate::cli::output::table;
 use crate::cli::output::table::Align;
 use crate::diagnostic::Level;
-use crate::report::{FileReport, logs, order};
+use crate::report::{ReportedFile, logs, order};
 use crate::source::text::LineIndex;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -29,10 +29,10 @@ struct AdviceRow {
 
 impl AdviceTable {
     /// Moves the advice and the unformatted files from the `reports` into a table.
-    pub(super) fn take_from(reports: &mut [FileReport<'_>]) -> Self {
+    pub(super) fn take_from(reports: &mut [ReportedFile<'_>]) -> Self {
         let mut table = Self::default();
         for report in reports {
-            let FileReport { path, text, .. } = *report;
+            let ReportedFile { path, text, .. } = *report;
 
             report.retain(|level, diagnostic| {
                 if !order::is_advice(level, diagnostic) && !diagnostic.is_fixed_by_formatting() {

@@ -16,7 +16,7 @@ use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::project::{FileDiagnostics, Project, SkippedFile};
 use crate::report::unchecked::UncheckedFile;
-use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, order};
+use crate::report::{Counts, Format, ReportedFile, Reporter, UncheckedParts, order};
 use crate::text::PathText;
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -116,7 +116,7 @@ impl<'args> LintReport<'args> {
         self.add_to_report_files(&file_reports(files, &paths), output);
     }
 
-    fn add_to_report_files(&mut self, reports: &[FileReport<'_>], output: &mut CommandOutput) {
+    fn add_to_report_files(&mut self, reports: &[ReportedFile<'_>], output: &mut CommandOutput) {
         for report in reports {
             self.counts_in_report_files += report.counts();
         }
@@ -171,7 +171,7 @@ impl<'args> LintReport<'args> {
 
     fn print_diagnostics(
         &mut self,
-        mut reports: Vec<FileReport<'_>>,
+        mut reports: Vec<ReportedFile<'_>>,
         project: &Project,
         output: &mut CommandOutput,
     ) {
@@ -295,12 +295,12 @@ fn summary_style(args: &LintArgs, mode: FixMode) -> SummaryStyle {
 fn file_reports<'a>(
     files: Vec<FileDiagnostics<'a>>,
     paths: &'a [Cow<'_, str>],
-) -> Vec<FileReport<'a>> {
+) -> Vec<ReportedFile<'a>> {
     files
         .into_iter()
         .zip(paths)
         .map(|(file, path)| {
-            FileReport::new(path, file.text, file.diagnostics).hiding(file.sensitive)
+            ReportedFile::new(path, file.text, file.diagnostics).hiding(file.sensitive)
         })
         .collect()
 }

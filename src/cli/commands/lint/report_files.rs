@@ -6,7 +6,7 @@
 use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
 use crate::project::catalog::CustomLint;
-use crate::report::{Counts, FileReport, Format, Reporter, Root, Style, UncheckedParts, order};
+use crate::report::{Counts, Format, ReportedFile, Reporter, Root, Style, UncheckedParts, order};
 use crate::source::describe_io_error;
 use crate::source::temp_file::{directory_of, write_whole};
 use crate::text::PathText;
@@ -89,7 +89,7 @@ impl ReportFiles {
     }
 
     /// Writes the diagnostics of files to each report.
-    pub(super) fn write(&mut self, reports: &[FileReport<'_>], output: &mut CommandOutput) {
+    pub(super) fn write(&mut self, reports: &[ReportedFile<'_>], output: &mut CommandOutput) {
         for file in &mut self.files {
             let result = match file.format {
                 Format::Text => file.write(&order::for_log(reports.to_vec())),
@@ -153,7 +153,7 @@ impl ReportFile {
         Self { path: request.path.clone(), format: request.format, reporter, target }
     }
 
-    fn write(&mut self, reports: &[FileReport<'_>]) -> io::Result<()> {
+    fn write(&mut self, reports: &[ReportedFile<'_>]) -> io::Result<()> {
         for report in reports {
             self.target.write(&self.reporter.file(report))?;
         }

@@ -3,7 +3,7 @@
 use crate::cli::output::table::Align;
 use crate::cli::output::{CommandOutput, table};
 use crate::diagnostic::Level;
-use crate::report::{Counts, FileReport};
+use crate::report::{Counts, ReportedFile};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ pub(super) struct Statistics {
 
 impl Statistics {
     /// Counts the diagnostics of one file.
-    pub(super) fn add(&mut self, report: &FileReport<'_>) {
+    pub(super) fn add(&mut self, report: &ReportedFile<'_>) {
         for (level, diagnostic) in report.diagnostics() {
             *self.lints.entry(diagnostic.lint).or_default() +=
                 Counts::for_diagnostic(*level, diagnostic);
@@ -71,7 +71,7 @@ mod tests {
         let fix = Fix::safe("x", [Edit::delete(Span::new(0, 1))]);
         let find = |lint| Diagnostic::new(lint, Span::at(0), "x");
         let diagnostics = [find("b"), find("c").fix(fix.clone()), find("a"), find("c").fix(fix)];
-        let report = FileReport::new(
+        let report = ReportedFile::new(
             "a",
             "b",
             diagnostics.map(|diagnostic| (Level::Warn, diagnostic)).to_vec(),

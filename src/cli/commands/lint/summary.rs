@@ -7,7 +7,7 @@ use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::is_syntax_error;
 use crate::project::CopiedFileHint;
 use crate::quoting::toml_array;
-use crate::report::{Counts, FileReport, UncheckedParts, logs, omissions};
+use crate::report::{Counts, ReportedFile, UncheckedParts, logs, omissions};
 use crate::text::{counted, grouped, listed, on_one_line};
 use std::path::PathBuf;
 
@@ -85,7 +85,7 @@ pub(super) struct SummaryStyle {
 
 impl RunSummary {
     /// Counts the diagnostics of a checked file.
-    pub(super) fn add(&mut self, report: &FileReport<'_>) {
+    pub(super) fn add(&mut self, report: &ReportedFile<'_>) {
         let diagnostics = || report.diagnostics().iter().map(|(_, diagnostic)| diagnostic);
 
         self.counts += report.counts();

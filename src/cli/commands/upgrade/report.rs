@@ -8,7 +8,7 @@ use crate::cli::output::problems::warn_of_skipped;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::project::Project;
 use crate::project::terraform::upgrade::{ConstraintPolicy, UpgradeOutcome};
-use crate::report::{Counts, FileReport, Format, Reporter, UncheckedParts, logs, omissions};
+use crate::report::{Counts, Format, ReportedFile, Reporter, UncheckedParts, logs, omissions};
 use crate::text::{PathText, counted, grouped};
 use indexmap::IndexMap;
 use std::path::PathBuf;
@@ -38,7 +38,8 @@ impl UpgradeReport<'_> {
         let mut counts = Counts::default();
         for file in self.upgraded.leftover_diagnostics(self.project) {
             let path = file.path.with_slashes();
-            let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
+            let report =
+                ReportedFile::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
             counts += report.counts();
             diagnostics += &reporter.file(&report);
         }

@@ -5,11 +5,11 @@ use super::lower::{ExprSource, parse_number};
 use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::typing::{MAX_BYTES, MAX_DEPTH};
 use crate::semantic::condition::expr::{Binary, Expr, Kind, Operator, Step, StepKind, Traversal};
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::{Name, Span};
 use crate::syntax::json::{self, JsonString};
 use crate::syntax::literal::{Layer, layers, span_of, trimmed};
-use crate::syntax::parse::{Refusal, parse};
+use crate::syntax::parse::{ParserLimitation, parse};
 use crate::syntax::template::{JsonTemplate, WrapperFault};
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::check_value;
@@ -25,7 +25,7 @@ pub(crate) struct ParsedExpr<'t> {
     pub(crate) bytes: usize,
     /// Whether the expression is in a JSON file.
     pub(crate) json: bool,
-    /// Syntax error in a JSON string that makes it [`Form::Malformed`]. The syntax of native files
+    /// Syntax error in a JSON string that makes it [`UnsupportedForm::Malformed`]. The syntax of native files
     /// is checked before.
     pub(crate) error: Option<Box<Diagnostic>>,
 }
@@ -61,12 +61,12 @@ pub(crate) fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'
     let kind = match &value.kind {
         json::Kind::Bool(value) => Kind::Bool(*value),
         json::Kind::Number => parse_number(value.spelling(text)),
-        json::Kind::Null => Kind::Rejected(Form::Null),
-        json::Kind::Array(_) => Kind::Rejected(Form::Tuple),
-        json::Kind::Object(_) => Kind::Rejected(Form::Object),
+        json::Kind::Null => Kind::Rejected(UnsupportedForm::Null),
+        json::Kind::Array(_) => Kind::Rejected(UnsupportedForm::Tuple),
+        json::Kind::Object(_) => Kind::Rejected(UnsupportedForm::Object),
         json::Kind::String(string) => match parse_string(text, string) {
             Ok(parsed) => return parsed,
-            Err(fault) => Kind::Rejected(Form::NotWrapped(fault)),
+            Err(fault) => Kind::Rejected(UnsupportedForm::NotWrapped(fault)),
         },
     };
 
@@ -86,7 +86,7 @@ fn parse_string<'t>(text: &'t str, string: &JsonString) -> Result<ParsedExpr<'t>
         let bytes = span_of(tokens).len();
         // In `"${}"`, there is no token to point to.
         let span = if bytes == 0 { string.span } else { to_file_span(error.span) };
-        let expr = Expr { span, kind: Kind::Rejected(Form::Malformed) };
+        let expr = Expr { span, kind: Kind::Rejected(UnsupportedForm::Malformed) };
         return Ok(ParsedExpr { expr, bytes, json: true, error: Some(Box::new(error)) });
     }
 
@@ -111,16 +111,16 @@ impl<'t> ExprSource<'t, '_> {
         let unwrapped_span = span_of(tokens_inside(innermost_wrapper));
         let bytes = unwrapped_span.len();
         if bytes > MAX_BYTES {
-            return (self.rejected(unwrapped_span, Form::TooLong), bytes);
+            return (self.rejected(unwrapped_span, UnsupportedForm::TooLong), bytes);
         }
         if layers.iter().filter(|layer| layer.is_wrapper).count() > MAX_WRAPPERS {
-            return (self.rejected(unwrapped_span, Form::TooDeep), bytes);
+            return (self.rejected(unwrapped_span, UnsupportedForm::TooDeep), bytes);
         }
 
         let inside = tokens_inside(layers.last());
         let expr = self
             .parse_expr(inside, 0)
-            .unwrap_or_else(|| self.rejected(span_of(inside), Form::TooDeep));
+            .unwrap_or_else(|| self.rejected(span_of(inside), UnsupportedForm::TooDeep));
         (self.enclosed(expr, &layers, tokens), bytes)
     }
 
@@ -149,10 +149,10 @@ impl<'t> ExprSource<'t, '_> {
                 let to_file_span = |part: Span| (self.to_file_span)(part.shifted(span.start));
                 Some(ExprSource { file: self.file, text, to_file_span: &to_file_span }.lower(&tree))
             }
-            Err(Refusal::TooDeep) if depth > MAX_DEPTH => None,
-            Err(Refusal::TooDeep) => self.parse_in_parts(trimmed(tokens), depth),
-            Err(Refusal::Keys) => Some(self.rejected(span, Form::Object)),
-            Err(Refusal::Other) => Some(self.rejected(span, Form::Malformed)),
+            Err(ParserLimitation::TooDeep) if depth > MAX_DEPTH => None,
+            Err(ParserLimitation::TooDeep) => self.parse_in_parts(trimmed(tokens), depth),
+            Err(ParserLimitation::Keys) => Some(self.rejected(span, UnsupportedForm::Object)),
+            Err(ParserLimitation::Other) => Some(self.rejected(span, UnsupportedForm::Malformed)),
         }
     }
 
@@ -177,7 +177,7 @@ impl<'t> ExprSource<'t, '_> {
                 let expr = self.parse_expr(&tokens[innermost.inside.clone()], depth)?;
                 Some(self.enclosed(expr, &layers, tokens))
             }
-            _ => Some(self.rejected(span_of(tokens), Form::TooDeep)),
+            _ => Some(self.rejected(span_of(tokens), UnsupportedForm::TooDeep)),
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::semantic::condition::expr::{
     Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
 };
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::semantic::eval::static_string;
 use crate::span::{Name, Span};
 use crate::syntax::lexer::lex;
@@ -29,7 +29,7 @@ impl<'t> ExprSource<'t, '_> {
     pub(super) fn lower(&self, tree: &Expression) -> Expr<'t> {
         let span = span_of(tree);
         let kind = match tree {
-            Expression::Null(_) => Kind::Rejected(Form::Null),
+            Expression::Null(_) => Kind::Rejected(UnsupportedForm::Null),
             Expression::Bool(value) => Kind::Bool(*value.value()),
             Expression::Number(_) => parse_number(&self.text[span.range()]),
             Expression::String(_) => Kind::String(self.string_value(span)),
@@ -39,14 +39,14 @@ impl<'t> ExprSource<'t, '_> {
                 {
                     Kind::String(value.into())
                 } else {
-                    Kind::Rejected(Form::Template)
+                    Kind::Rejected(UnsupportedForm::Template)
                 }
             }
-            Expression::StringTemplate(_) => Kind::Rejected(Form::Template),
-            Expression::Array(_) => Kind::Rejected(Form::Tuple),
-            Expression::Object(_) => Kind::Rejected(Form::Object),
-            Expression::ForExpr(_) => Kind::Rejected(Form::For),
-            Expression::Conditional(_) => Kind::Rejected(Form::Conditional),
+            Expression::StringTemplate(_) => Kind::Rejected(UnsupportedForm::Template),
+            Expression::Array(_) => Kind::Rejected(UnsupportedForm::Tuple),
+            Expression::Object(_) => Kind::Rejected(UnsupportedForm::Object),
+            Expression::ForExpr(_) => Kind::Rejected(UnsupportedForm::For),
+            Expression::Conditional(_) => Kind::Rejected(UnsupportedForm::Conditional),
             Expression::Parenthesis(inner) => Kind::Paren(Box::new(self.lower(inner.inner()))),
             Expression::Variable(_) => {
                 Kind::Traversal(Traversal { root: self.name(span), steps: Vec::new() })
@@ -55,7 +55,7 @@ impl<'t> ExprSource<'t, '_> {
             Expression::FuncCall(call) => Kind::Call(self.lower_call(span, call)),
             Expression::UnaryOp(unary) => match unary.operator.value() {
                 UnaryOperator::Not => Kind::Not(Box::new(self.lower(&unary.expr))),
-                UnaryOperator::Neg => Kind::Rejected(Form::Minus),
+                UnaryOperator::Neg => Kind::Rejected(UnsupportedForm::Minus),
             },
             Expression::BinaryOp(binary) => self.lower_binary(binary),
         };
@@ -81,7 +81,7 @@ impl<'t> ExprSource<'t, '_> {
             BinaryOperator::LessEq => Operator::LessEqual,
             BinaryOperator::Greater => Operator::Greater,
             BinaryOperator::GreaterEq => Operator::GreaterEqual,
-            _ => return Kind::Rejected(Form::Arithmetic),
+            _ => return Kind::Rejected(UnsupportedForm::Arithmetic),
         };
 
         Kind::Binary(Box::new(Binary {
@@ -136,7 +136,7 @@ impl<'t> ExprSource<'t, '_> {
             let step_span = span_of(operator);
             match self.lower_step(operator.value()) {
                 Ok(kind) => steps.push(Step { span: (self.to_file_span)(step_span), kind }),
-                Err(Form::Splat) => return self.rejected(span, Form::Splat),
+                Err(UnsupportedForm::Splat) => return self.rejected(span, UnsupportedForm::Splat),
                 Err(form) => return self.rejected(step_span, form),
             }
         }
@@ -146,7 +146,7 @@ impl<'t> ExprSource<'t, '_> {
     }
 
     /// Returns the unsupported form of a traversal that does not start with a name, such as `f(x).y`.
-    fn form_of_relative_traversal(&self, traversal: &expr::Traversal) -> Form {
+    fn form_of_relative_traversal(&self, traversal: &expr::Traversal) -> UnsupportedForm {
         if let Kind::Rejected(form) = self.lower(&traversal.expr).kind {
             return form;
         }
@@ -157,27 +157,31 @@ impl<'t> ExprSource<'t, '_> {
                 TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_)
             )
         });
-        if has_splat { Form::Splat } else { Form::RelativeTraversal }
+        if has_splat { UnsupportedForm::Splat } else { UnsupportedForm::RelativeTraversal }
     }
 
-    fn lower_step(&self, step: &TraversalOperator) -> Result<StepKind<'t>, Form> {
-        const TOO_LARGE: Form = Form::NoIndex("an index beyond 64 bits");
+    fn lower_step(&self, step: &TraversalOperator) -> Result<StepKind<'t>, UnsupportedForm> {
+        const TOO_LARGE: UnsupportedForm = UnsupportedForm::NoIndex("an index beyond 64 bits");
 
         match step {
             TraversalOperator::GetAttr(name) => Ok(StepKind::Attribute(self.name(span_of(name)))),
             TraversalOperator::LegacyIndex(index) => {
                 i64::try_from(*index.value()).map(StepKind::LegacyIndex).map_err(|_| TOO_LARGE)
             }
-            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Err(Form::Splat),
+            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => {
+                Err(UnsupportedForm::Splat)
+            }
             TraversalOperator::Index(index) => match self.lower(index).kind {
                 Kind::Integer(index) => Ok(StepKind::Index(index)),
-                Kind::String(_) => Err(Form::StringIndex),
-                Kind::Rejected(Form::Minus) => Err(Form::NoIndex("a negative index")),
-                Kind::Rejected(Form::Fraction) => {
-                    Err(Form::NoIndex("an index that is not an integer"))
+                Kind::String(_) => Err(UnsupportedForm::StringIndex),
+                Kind::Rejected(UnsupportedForm::Minus) => {
+                    Err(UnsupportedForm::NoIndex("a negative index"))
                 }
-                Kind::Rejected(Form::OutOfRange) => Err(TOO_LARGE),
-                _ => Err(Form::ComputedIndex),
+                Kind::Rejected(UnsupportedForm::Fraction) => {
+                    Err(UnsupportedForm::NoIndex("an index that is not an integer"))
+                }
+                Kind::Rejected(UnsupportedForm::OutOfRange) => Err(TOO_LARGE),
+                _ => Err(UnsupportedForm::ComputedIndex),
             },
         }
     }
@@ -207,7 +211,7 @@ impl<'t> ExprSource<'t, '_> {
         Expr { span: (self.to_file_span)(span), kind }
     }
 
-    pub(super) fn rejected(&self, span: Span, form: Form) -> Expr<'t> {
+    pub(super) fn rejected(&self, span: Span, form: UnsupportedForm) -> Expr<'t> {
         self.expr_at(span, Kind::Rejected(form))
     }
 }
@@ -219,23 +223,23 @@ fn span_of(node: &impl hcl_edit::Span) -> Span {
 /// Parses a number whose value is an integer, in any notation, such as `1.0` or `1e3`.
 pub(super) fn parse_number(spelling: &str) -> Kind<'static> {
     if spelling.starts_with('-') {
-        return Kind::Rejected(Form::Minus);
+        return Kind::Rejected(UnsupportedForm::Minus);
     }
     if let Ok(integer) = spelling.parse() {
         return Kind::Integer(integer);
     }
 
     let Some((digits, exponent)) = decimal(spelling) else {
-        return Kind::Rejected(Form::OutOfRange);
+        return Kind::Rejected(UnsupportedForm::OutOfRange);
     };
     if exponent < 0 {
-        return Kind::Rejected(Form::Fraction);
+        return Kind::Rejected(UnsupportedForm::Fraction);
     }
 
     // 64-bit integers have at most 19 digits.
     let zeros = "0".repeat(usize::try_from(exponent.min(19)).unwrap_or_default());
     match format!("0{digits}{zeros}").parse() {
         Ok(integer) => Kind::Integer(integer),
-        Err(_) => Kind::Rejected(Form::OutOfRange),
+        Err(_) => Kind::Rejected(UnsupportedForm::OutOfRange),
     }
 }

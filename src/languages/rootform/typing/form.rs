@@ -9,54 +9,65 @@ use crate::languages::rootform::value::is_plain_reference;
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
 use crate::semantic::condition::expr::{Expr, Kind};
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::Span;
 use crate::syntax::template::WrapperFault;
 
 /// Returns the name of a form, as in "found a list".
-pub(super) fn noun(form: Form) -> &'static str {
+pub(super) fn noun(form: UnsupportedForm) -> &'static str {
     match form {
-        Form::Arithmetic => "an arithmetic operator",
-        Form::Minus => "a unary minus",
-        Form::Conditional => "a conditional expression",
-        Form::Template => "a template",
-        Form::Tuple => "a list",
-        Form::Object => "an object",
-        Form::For => "a `for` expression",
-        Form::Splat => "a splat",
-        Form::StringIndex => "a string index",
-        Form::ComputedIndex => "a computed index",
-        Form::NoIndex(noun) => noun,
-        Form::RelativeTraversal => "an attribute of an expression",
-        Form::Null => "`null`",
-        Form::Fraction => "a fractional number",
-        Form::OutOfRange => "a number that does not fit in 64 bits",
-        Form::TooDeep => "so many nested brackets",
-        Form::TooLong => "such a long expression",
-        Form::NotWrapped(_) | Form::Malformed => "an invalid expression",
+        UnsupportedForm::Arithmetic => "an arithmetic operator",
+        UnsupportedForm::Minus => "a unary minus",
+        UnsupportedForm::Conditional => "a conditional expression",
+        UnsupportedForm::Template => "a template",
+        UnsupportedForm::Tuple => "a list",
+        UnsupportedForm::Object => "an object",
+        UnsupportedForm::For => "a `for` expression",
+        UnsupportedForm::Splat => "a splat",
+        UnsupportedForm::StringIndex => "a string index",
+        UnsupportedForm::ComputedIndex => "a computed index",
+        UnsupportedForm::NoIndex(noun) => noun,
+        UnsupportedForm::RelativeTraversal => "an attribute of an expression",
+        UnsupportedForm::Null => "`null`",
+        UnsupportedForm::Fraction => "a fractional number",
+        UnsupportedForm::OutOfRange => "a number that does not fit in 64 bits",
+        UnsupportedForm::TooDeep => "so many nested brackets",
+        UnsupportedForm::TooLong => "such a long expression",
+        UnsupportedForm::NotWrapped(_) | UnsupportedForm::Malformed => "an invalid expression",
     }
 }
 
 /// Returns the help for a form: what to write instead.
-pub(super) const fn help(form: Form) -> &'static str {
+pub(super) const fn help(form: UnsupportedForm) -> &'static str {
     match form {
-        Form::Arithmetic => "calculate the result: write `x > 300` instead of `x / 60 > 5`",
-        Form::Minus => "compare with zero or a positive number, such as `x >= 0`",
-        Form::Conditional => "write `(a && b) || (!a && c)` instead of `a ? b : c`",
-        Form::Template => "write a plain string, or an expression without quotes",
-        Form::Tuple | Form::Object => "compare with single values and use `||`",
-        Form::For | Form::Splat | Form::ComputedIndex | Form::NoIndex(_) => {
-            "select one element by its index, such as `x[0]`"
+        UnsupportedForm::Arithmetic => {
+            "calculate the result: write `x > 300` instead of `x / 60 > 5`"
         }
-        Form::StringIndex => "use another attribute, since Rootform cannot read a key of this form",
-        Form::RelativeTraversal => "write only names and indexes, such as `x.list[0].name`",
-        Form::Null => {
+        UnsupportedForm::Minus => "compare with zero or a positive number, such as `x >= 0`",
+        UnsupportedForm::Conditional => "write `(a && b) || (!a && c)` instead of `a ? b : c`",
+        UnsupportedForm::Template => "write a plain string, or an expression without quotes",
+        UnsupportedForm::Tuple | UnsupportedForm::Object => {
+            "compare with single values and use `||`"
+        }
+        UnsupportedForm::For
+        | UnsupportedForm::Splat
+        | UnsupportedForm::ComputedIndex
+        | UnsupportedForm::NoIndex(_) => "select one element by its index, such as `x[0]`",
+        UnsupportedForm::StringIndex => {
+            "use another attribute, since Rootform cannot read a key of this form"
+        }
+        UnsupportedForm::RelativeTraversal => {
+            "write only names and indexes, such as `x.list[0].name`"
+        }
+        UnsupportedForm::Null => {
             "remove this test, since a condition cannot ask whether a value is set; in a link, `on_null` says what an unset value means"
         }
-        Form::Fraction => "compare with an integer: write `x > 1` instead of `x > 1.5`",
-        Form::OutOfRange => "write an integer up to 9223372036854775807",
-        Form::TooDeep => "remove unnecessary parentheses",
-        Form::TooLong | Form::NotWrapped(_) | Form::Malformed => "write a shorter expression",
+        UnsupportedForm::Fraction => "compare with an integer: write `x > 1` instead of `x > 1.5`",
+        UnsupportedForm::OutOfRange => "write an integer up to 9223372036854775807",
+        UnsupportedForm::TooDeep => "remove unnecessary parentheses",
+        UnsupportedForm::TooLong | UnsupportedForm::NotWrapped(_) | UnsupportedForm::Malformed => {
+            "write a shorter expression"
+        }
     }
 }
 
@@ -69,7 +80,8 @@ pub(super) fn syntax_error(parsed: &ParsedExpr, attribute: &str) -> Option<Diagn
 impl<'a> Report<'a> {
     /// Reports a rejected form or a wrapper, which `attribute` cannot contain.
     pub(super) fn push_unsupported(&mut self, expr: &Expr, attribute: &str) {
-        let form = if let Kind::Rejected(form) = expr.kind { form } else { Form::Template };
+        let form =
+            if let Kind::Rejected(form) = expr.kind { form } else { UnsupportedForm::Template };
         if let Some(diagnostic) = self.unreadable(form, expr.span, attribute) {
             self.push(diagnostic);
             return;
@@ -78,7 +90,12 @@ impl<'a> Report<'a> {
         let fix = self.index_as_attribute(form, expr.span).map(|index| index.fix());
         let help = match form {
             // An assertion has no values to compare, and no paths.
-            Form::Null | Form::Tuple | Form::Object | Form::For if attribute == "assert" => {
+            UnsupportedForm::Null
+            | UnsupportedForm::Tuple
+            | UnsupportedForm::Object
+            | UnsupportedForm::For
+                if attribute == "assert" =>
+            {
                 "test a query with `exists(…)`, or compare its `length(…)` with a number"
             }
             _ => help(form),
@@ -88,9 +105,14 @@ impl<'a> Report<'a> {
 
     /// Returns the diagnostic for a JSON string that does not contain exactly one valid expression, or
     /// `None` for other forms.
-    pub(super) fn unreadable(&self, form: Form, span: Span, attribute: &str) -> Option<Diagnostic> {
+    pub(super) fn unreadable(
+        &self,
+        form: UnsupportedForm,
+        span: Span,
+        attribute: &str,
+    ) -> Option<Diagnostic> {
         let mistake = match form {
-            Form::NotWrapped(WrapperFault::Plain) => {
+            UnsupportedForm::NotWrapped(WrapperFault::Plain) => {
                 let source = self.source(span);
                 let text = source.get(1..source.len().saturating_sub(1)).unwrap_or_default();
                 let mut diagnostic = plain_text(span, attribute, text);
@@ -103,12 +125,14 @@ impl<'a> Report<'a> {
                 }
                 return Some(diagnostic);
             }
-            Form::NotWrapped(WrapperFault::Before) => "text before `${`",
-            Form::NotWrapped(WrapperFault::After) => "text after `}`",
-            Form::NotWrapped(WrapperFault::Unclosed) => "no closing `}`",
-            Form::NotWrapped(WrapperFault::Comment) => "a comment that contains the closing `}`",
-            Form::NotWrapped(WrapperFault::Directive) => "a `%{…}`",
-            Form::Malformed => {
+            UnsupportedForm::NotWrapped(WrapperFault::Before) => "text before `${`",
+            UnsupportedForm::NotWrapped(WrapperFault::After) => "text after `}`",
+            UnsupportedForm::NotWrapped(WrapperFault::Unclosed) => "no closing `}`",
+            UnsupportedForm::NotWrapped(WrapperFault::Comment) => {
+                "a comment that contains the closing `}`"
+            }
+            UnsupportedForm::NotWrapped(WrapperFault::Directive) => "a `%{…}`",
+            UnsupportedForm::Malformed => {
                 return Some(malformed(span, attribute, "unsupported heredoc or index"));
             }
             _ => return None,
@@ -117,8 +141,12 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the string index at `span`, if it can be written as an attribute.
-    pub(super) fn index_as_attribute(&self, form: Form, span: Span) -> Option<StringIndex<'a>> {
-        if form != Form::StringIndex {
+    pub(super) fn index_as_attribute(
+        &self,
+        form: UnsupportedForm,
+        span: Span,
+    ) -> Option<StringIndex<'a>> {
+        if form != UnsupportedForm::StringIndex {
             return None;
         }
 

@@ -8,7 +8,7 @@ use crate::languages::rootform::value::MAX_NAME;
 use crate::messages::invalid_reference;
 use crate::messages::limit_exceeded::{self, ExpressionMeasure, RootformLimit, exceeded};
 use crate::semantic::condition::expr::Kind;
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::Name;
 
 /// Maximum number of bytes of the source of an expression.
@@ -79,8 +79,8 @@ fn measure(parsed: &ParsedExpr) -> Result<Size, SizeExcess> {
     let expr = parsed.expr.unwrapped();
     let size = size(expr);
     match expr.kind {
-        Kind::Rejected(Form::TooLong) => Err(SizeExcess::Bytes(parsed.bytes)),
-        Kind::Rejected(Form::TooDeep) => Err(SizeExcess::UnknownDepth),
+        Kind::Rejected(UnsupportedForm::TooLong) => Err(SizeExcess::Bytes(parsed.bytes)),
+        Kind::Rejected(UnsupportedForm::TooDeep) => Err(SizeExcess::UnknownDepth),
         _ if size.nodes > MAX_NODES => Err(SizeExcess::Nodes(size.nodes)),
         _ if size.depth > MAX_DEPTH => Err(SizeExcess::Depth(size.depth)),
         _ => Ok(size),

@@ -13,7 +13,7 @@ use crate::languages::rootform::value::{attribute_fault, attribute_path_fault};
 use crate::messages::invalid_composition;
 use crate::messages::invalid_reference::{self, CODE, mismatch, short_path};
 use crate::semantic::condition::expr::{Kind, Step, StepKind, Traversal};
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
@@ -235,11 +235,13 @@ fn not_a_path(parsed: &ParsedExpr, position: PathPosition, report: &Report) -> D
                 unreadable.under(invalid_reference::NAME, CODE)
             } else if let Some(index) = report.index_as_attribute(*form, expr.span) {
                 index.diagnostic(report)
-            } else if position == PathPosition::By && *form == Form::Tuple {
+            } else if position == PathPosition::By && *form == UnsupportedForm::Tuple {
                 // "by": "${[target.id, target.arn]}"
                 diagnostic.help("write a JSON array with one path in each string")
-            } else if matches!(form, Form::Splat | Form::For | Form::ComputedIndex)
-                && matches!(position, PathPosition::Via { .. })
+            } else if matches!(
+                form,
+                UnsupportedForm::Splat | UnsupportedForm::For | UnsupportedForm::ComputedIndex
+            ) && matches!(position, PathPosition::Via { .. })
             {
                 several_elements_in_link(diagnostic, position, report)
             } else if form.is_in_path() {

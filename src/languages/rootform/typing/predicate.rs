@@ -21,7 +21,7 @@ use crate::messages::{invalid_reference, unresolved_predicate};
 use crate::semantic::condition::expr::{
     Binary, Call, Expr, Kind, Operator, Step, StepKind, Traversal,
 };
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
@@ -108,7 +108,7 @@ impl PredicateChecker<'_, '_> {
                 {
                     self.report_unsupported(&Expr {
                         span: operand.span,
-                        kind: Kind::Rejected(Form::Null),
+                        kind: Kind::Rejected(UnsupportedForm::Null),
                     });
                 } else if is_compared_with_literal(comparison)
                     && lacks_root(traversal, PathPosition::Where)

@@ -14,7 +14,7 @@ use crate::languages::rootform::expression::{ParsedExpr, parse_json, parse_nativ
 use crate::languages::rootform::value::attribute_fault;
 use crate::messages::invalid_expression::{interpolated, wrap_in_interpolation};
 use crate::semantic::condition::expr::Kind;
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::span::Span;
 use crate::syntax::json;
 use crate::syntax::lexer::lex;
@@ -107,7 +107,7 @@ impl Expected {
 
 /// Returns the value of a JSON string that has no `${…}`.
 pub(super) fn plain_json_content(parsed: &ParsedExpr<'_>, text: &str) -> Option<String> {
-    if parsed.expr.kind != Kind::Rejected(Form::NotWrapped(WrapperFault::Plain)) {
+    if parsed.expr.kind != Kind::Rejected(UnsupportedForm::NotWrapped(WrapperFault::Plain)) {
         return None;
     }
     serde_json::from_str(&text[parsed.expr.span.range()]).ok()

@@ -19,7 +19,7 @@ use crate::diagnostic::facts::PathQuestion;
 use crate::languages::rootform::expression::ParsedExpr;
 use crate::messages::invalid_reference;
 use crate::semantic::condition::expr::{Expr, Kind};
-use crate::semantic::condition::form::Form;
+use crate::semantic::condition::form::UnsupportedForm;
 use crate::semantic::condition::signs::{Parent, walk};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
@@ -133,13 +133,13 @@ impl ConditionPart {
 
     fn fix(&self, expr: &Expr, parent: Parent<'_, '_>, kind: Expected) -> Option<Fix> {
         match &expr.kind {
-            Kind::Rejected(Form::Template) | Kind::Wrapper(_) => {
+            Kind::Rejected(UnsupportedForm::Template) | Kind::Wrapper(_) => {
                 self.unwrap(expr, parent).or_else(|| self.join_template())
             }
-            Kind::Rejected(Form::Conditional) => {
+            Kind::Rejected(UnsupportedForm::Conditional) => {
                 self.drop_branches().or_else(|| self.join_branches(kind))
             }
-            Kind::Rejected(Form::RelativeTraversal) if kind == Expected::Assert => {
+            Kind::Rejected(UnsupportedForm::RelativeTraversal) if kind == Expected::Assert => {
                 self.call_property()
             }
             Kind::String(content) if is_place_of_condition(parent) => self.unquote(content, kind),
@@ -305,7 +305,7 @@ fn is_place_of_condition(parent: Parent<'_, '_>) -> bool {
 }
 
 const fn is_template(expr: &Expr) -> bool {
-    matches!(expr.kind, Kind::Rejected(Form::Template))
+    matches!(expr.kind, Kind::Rejected(UnsupportedForm::Template))
 }
 
 /// Checks whether an `operand` may be compared with a string.

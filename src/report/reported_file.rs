@@ -1,4 +1,4 @@
-//! The diagnostics of one file, which are the input of all formats.
+//! A file with its diagnostics, which is the input of all formats.
 
 use super::Counts;
 use crate::diagnostic::{Diagnostic, Level};
@@ -6,9 +6,9 @@ use crate::messages::no_matching_variant;
 use crate::span::{Span, merged};
 use std::cmp::Reverse;
 
-/// The diagnostics of one file.
+/// A file with the diagnostics that are reported for it.
 #[derive(Clone, Debug)]
-pub(crate) struct FileReport<'a> {
+pub(crate) struct ReportedFile<'a> {
     /// The path of the file, as it is shown.
     pub(crate) path: &'a str,
     /// The text that the spans refer to.
@@ -21,7 +21,7 @@ pub(crate) struct FileReport<'a> {
     pub(super) is_checked: bool,
 }
 
-impl<'a> FileReport<'a> {
+impl<'a> ReportedFile<'a> {
     /// Creates a report of `diagnostics`, in any order. Diagnostics at [`Level::Allow`] are removed.
     pub(crate) fn new(
         path: &'a str,
@@ -92,7 +92,7 @@ mod tests {
             (Level::Warn, diagnostic("e", 0, 4)),
         ];
 
-        let report = FileReport::new("a.hcl", "abcd", diagnostics);
+        let report = ReportedFile::new("a.hcl", "abcd", diagnostics);
         let names: Vec<_> =
             report.diagnostics().iter().map(|(_, diagnostic)| diagnostic.lint).collect();
         assert_eq!(names, ["e", "a", "b", "c"]);

@@ -8,13 +8,13 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
-use crate::lint::declare_lint;
+use crate::languages::interface::{UnitContext, UnitPass};
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::{
     ConditionText, NullRefinements, as_negation, is_boolean, negation, reduction,
 };
-use crate::source::file_types::{FileType, Language};
-use crate::syntax::document::{Document, Expressions, ValueTree};
+use crate::source::file_types::Language;
+use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
@@ -26,21 +26,21 @@ declare_lint! {
     languages: [All],
     fix: Either,
     traits: [RewritesExpressions],
-    passes: [ExpressionPass(check_plain_hcl), UnitPass(check_with_types)],
+    passes: [FilePass(check_plain_hcl), UnitPass(check_with_types)],
 }
 
 const OPERATORS: &[&str] = &["==", "!="];
 
 /// Without types, only the form of an operand shows that it's a Boolean. Rootform requires such comparisons.
-fn check_plain_hcl(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    if file_type.language() != Language::Hcl {
+fn check_plain_hcl(context: &FileContext<'_>) {
+    if context.file_type().language() != Language::Hcl {
         return;
     }
 
-    expressions.visit_trees_with(OPERATORS, |tree| {
+    context.expressions().visit_trees_with(OPERATORS, |tree| {
         visit_comparisons(tree, &mut |comparison| {
             if is_boolean(comparison.operand) {
-                out.push(comparison.diagnostic(tree, expressions.document));
+                context.report(comparison.diagnostic(tree, context.document()));
             }
         });
     });

@@ -26,14 +26,14 @@ mod template_files;
 mod useless_tests;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::{ExpressionPass, UnitPass};
+use crate::languages::interface::UnitPass;
 use crate::languages::rootform::passes::SourcePass;
 use crate::languages::terraform::pass::ModulePass;
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::ConstantCause;
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
-use crate::syntax::document::{Document, Expressions, ValueTree};
+use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use fixes::ConditionFixer;
 use foldhash::HashMap;
@@ -51,7 +51,7 @@ declare_lint! {
     traits: [RewritesExpressions, ReadsOnlyNames],
     passes: [
         SourcePass(rootform::check),
-        ExpressionPass(check),
+        FilePass(check),
         UnitPass(useless_tests::check_calls_of_can),
         ModulePass(template_files::check),
     ],
@@ -65,21 +65,23 @@ const CONDITION_WORDS: &[&str] =
 /// whole template again, and needs a round of its own.
 const MAX_FIXES_IN_TEMPLATE: usize = 100;
 
-fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+fn check(context: &FileContext<'_>) {
     // The pass for Rootform knows which parts of a source are expressions.
-    if file_type.semantics() == Semantics::Rootform {
+    if context.file_type().semantics() == Semantics::Rootform {
         return;
     }
 
+    let document = context.document();
     let is_for_hcl1 = OnceCell::new();
-    expressions.visit_trees_with(CONDITION_WORDS, |tree| {
-        let (document, start) = (expressions.document, out.len());
-        out.extend(check_condition_attribute(document, tree));
+    context.expressions().visit_trees_with(CONDITION_WORDS, |tree| {
+        let mut diagnostics = Vec::from_iter(check_condition_attribute(document, tree));
         diagnose_conditions(document, tree, &is_for_hcl1, &mut |_, diagnostic| {
-            out.push(diagnostic)
+            diagnostics.push(diagnostic)
         });
-        out.extend(decided_values::check(tree, &out[start..]));
-        out.extend(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
+        diagnostics.extend(decided_values::check(tree, &diagnostics));
+
+        context.report_all(diagnostics);
+        context.report_all(useless_tests::find(tree).iter().map(UselessTest::diagnostic));
     });
 }
 

@@ -7,14 +7,11 @@
 mod policies;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{RootPass, Source, SourcePass};
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, visit_observations,
 };
-use crate::source::file_types::FileType;
-use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "contradictory-comparisons",
@@ -22,7 +19,7 @@ declare_lint! {
     summary: "mutually exclusive comparisons joined with `&&`",
     languages: [All],
     traits: [SelfContained, ReadsOnlyNames],
-    passes: [SourcePass(check_rootform), RootPass(policies::check), ExpressionPass(check_expressions)],
+    passes: [SourcePass(check_rootform), RootPass(policies::check), FilePass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -31,11 +28,16 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    visit_observations(expressions, file_type, LOGICAL_OPERATORS, |observation| {
-        let text = ConditionText::new(expressions.document);
-        out.extend(check(text, observation));
-    });
+fn check_expressions(context: &FileContext<'_>) {
+    visit_observations(
+        context.expressions(),
+        context.file_type(),
+        LOGICAL_OPERATORS,
+        |observation| {
+            let text = ConditionText::new(context.document());
+            context.report_all(check(text, observation));
+        },
+    );
 }
 
 /// Reports the last of several comparisons that contradict each other.

@@ -11,17 +11,17 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
+use crate::languages::interface::{UnitContext, UnitPass};
 use crate::languages::rootform::passes::{Source, SourcePass};
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::expr::{Expr, Kind};
 use crate::semantic::condition::signs::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
 use crate::semantic::condition::{NullRefinements, visit_conditions};
-use crate::source::file_types::{FileType, Semantics};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
-use crate::syntax::document::{Document, Expressions};
+use crate::syntax::document::Document;
 use std::ptr;
 
 declare_lint! {
@@ -31,7 +31,7 @@ declare_lint! {
     languages: [All],
     fix: Either,
     traits: [RewritesExpressions],
-    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions), UnitPass(check_with_types)],
+    passes: [SourcePass(check_rootform), FilePass(check_expressions), UnitPass(check_with_types)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -48,17 +48,17 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Reports the double negations that are redundant whatever the type of their operand is.
-fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    if file_type.semantics() == Semantics::Rootform {
+fn check_expressions(context: &FileContext<'_>) {
+    if context.file_type().semantics() == Semantics::Rootform {
         return;
     }
 
-    expressions.visit_trees_with(&["!"], |tree| {
+    context.expressions().visit_trees_with(&["!"], |tree| {
         visit_conditions(tree, &mut |condition, _| {
             for negation in double_negations(condition) {
                 if let Some(safety) = negation.safety_for_any_type() {
                     let hazard = (safety == Safety::Unsafe).then_some(FixHazard::Null);
-                    out.push(negation.diagnostic(expressions.document, hazard));
+                    context.report(negation.diagnostic(context.document(), hazard));
                 }
             }
         });

@@ -11,7 +11,7 @@ use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::refusal::FixHazard;
 use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::rootform::passes::SourcePass;
-use crate::lint::{LazyWrapperRules, WrapperPass, declare_lint};
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::source::file_types::{FileType, Language, Semantics};
 use crate::syntax::document::Document;
 use crate::syntax::literal::span_of;
@@ -31,27 +31,23 @@ declare_lint! {
     fix: Either,
     no_fix: "the quotes contain a heredoc or a comment that could not stay in its place",
     traits: [RewritesExpressions, ReadsOnlyNames],
-    passes: [SourcePass(rootform::check), WrapperPass(check)],
+    passes: [SourcePass(rootform::check), FilePass(check)],
 }
 
 const MESSAGE: &str = "unnecessary interpolation around a single expression";
 
 /// Checks HCL other than Rootform. The meaning of a template then depends on the program that reads the file.
-fn check(
-    document: Document<'_>,
-    file_type: FileType,
-    rules: LazyWrapperRules<'_>,
-    out: &mut Vec<Diagnostic>,
-) {
+fn check(context: &FileContext<'_>) {
     // `rootform::check` checks these files, since it knows which parts of them are expressions.
-    if file_type.semantics() == Semantics::Rootform {
+    if context.file_type().semantics() == Semantics::Rootform {
         return;
     }
 
-    let Document::Native { text, tokens, outline } = document else { return };
-    let analysis = LazyCell::new(|| WrapperAnalysis::new(text, tokens, outline, rules()));
+    let Document::Native { text, tokens, outline } = context.document() else { return };
+    let analysis =
+        LazyCell::new(|| WrapperAnalysis::new(text, tokens, outline, context.wrapper_rules()));
 
-    for wrapper in find_wrappers(text, tokens, document.words(T::OpenInterpolation)) {
+    for wrapper in find_wrappers(text, tokens, context.document().words(T::OpenInterpolation)) {
         let role = analysis.role(&wrapper);
         if !analysis.rules.covers(role) {
             continue;
@@ -63,16 +59,16 @@ fn check(
         }
 
         let hazard = analysis.hazard(&wrapper);
-        if hazard == Some(FixHazard::NeedsQuotes) && is_placeholder(&wrapper, file_type) {
+        if hazard == Some(FixHazard::NeedsQuotes) && is_placeholder(&wrapper, context.file_type()) {
             continue;
         }
 
-        out.extend(match role {
+        context.report_all(match role {
             WrapperRole::Value => {
                 Some(diagnostic(text, wrapper.tokens, ValuePosition::Other, hazard))
             }
             WrapperRole::Key => object_key_diagnostic(wrapper.tokens, hazard),
-            WrapperRole::Operand => Some(operand_diagnostic(&wrapper, document, hazard)),
+            WrapperRole::Operand => Some(operand_diagnostic(&wrapper, context.document(), hazard)),
         });
     }
 }

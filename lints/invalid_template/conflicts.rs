@@ -2,7 +2,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::source::file_types::FileType;
+use crate::lint::FileContext;
 use crate::syntax::conflict;
 use crate::syntax::document::Document;
 use crate::syntax::token::TokenKind;
@@ -10,8 +10,8 @@ use crate::syntax::token::TokenKind;
 /// The start of the line with which Git opens a conflict. A longer row of `<` is decoration.
 const FIRST_MARKER: &str = "<<<<<<< ";
 
-pub(super) fn check(document: Document<'_>, _: FileType, out: &mut Vec<Diagnostic>) {
-    let Document::Native { text, tokens, .. } = document else { return };
+pub(super) fn check(context: &FileContext<'_>) {
+    let Document::Native { text, tokens, .. } = context.document() else { return };
 
     // Fast path: most files have no marker.
     if memchr::memmem::find(text.as_bytes(), FIRST_MARKER.as_bytes()).is_none() {
@@ -30,6 +30,6 @@ pub(super) fn check(document: Document<'_>, _: FileType, out: &mut Vec<Diagnosti
             .label("the markers and both versions become part of the string")
             .help("keep one version and remove the conflict markers")
             .quoting_no_secret();
-        out.push(diagnostic.likely_mistake());
+        context.report(diagnostic.likely_mistake());
     }
 }

@@ -11,8 +11,7 @@
 mod conflicts;
 pub(crate) mod messages;
 
-use crate::languages::interface::DocumentPass;
-use crate::lint::declare_lint;
+use crate::lint::{FilePass, declare_lint};
 
 declare_lint! {
     name: "invalid-template",
@@ -20,5 +19,5 @@ declare_lint! {
     summary: "template file with a syntax error or an undefined variable",
     languages: [Terraform, Packer, Terragrunt],
     reported_for: Unit,
-    passes: [DocumentPass(conflicts::check)],
+    passes: [FilePass(conflicts::check)],
 }

@@ -10,9 +10,8 @@ mod placeholders;
 mod splats;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::schema::Value;
 use crate::source::file_types::{FileType, Semantics};
 use crate::span::Span;
@@ -32,7 +31,7 @@ declare_lint! {
     fix: Safe,
     no_fix: "after `[*]`, an index applies to each element instead of the whole list",
     traits: [RewritesExpressions],
-    passes: [SourcePass(check_rootform), ExpressionPass(check)],
+    passes: [SourcePass(check_rootform), FilePass(check)],
 }
 
 /// Checks the constant strings of a Rootform source. In paths and references, such an index is
@@ -56,26 +55,26 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 }
 
 /// Checks HCL other than Rootform.
-fn check(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+fn check(context: &FileContext<'_>) {
     // `check_rootform` checks these files, since it knows which parts of them are expressions.
-    if file_type.semantics() == Semantics::Rootform {
+    if context.file_type().semantics() == Semantics::Rootform {
         return;
     }
 
-    let document = expressions.document;
+    let document = context.document();
     let mut diagnostics = Vec::new();
     match document {
         Document::Native { text, tokens, .. } => {
             if has_number_after_dot(document, tokens) {
-                check_native(text, tokens, file_type, &mut diagnostics);
+                check_native(text, tokens, context.file_type(), &mut diagnostics);
             }
-            if file_type.semantics() == Semantics::Terraform {
+            if context.file_type().semantics() == Semantics::Terraform {
                 splats::check(document, tokens, &mut diagnostics);
             }
         }
-        Document::Json { .. } => check_json(expressions, &mut diagnostics),
+        Document::Json { .. } => check_json(context.expressions(), &mut diagnostics),
     }
-    out.extend(diagnostics);
+    context.report_all(diagnostics);
 }
 
 /// Checks the indexes in native syntax, except in placeholders.

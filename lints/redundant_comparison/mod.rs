@@ -7,15 +7,12 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::expr::Operator;
 use crate::semantic::condition::{
     ConditionText, LOGICAL_OPERATORS, Observation, Part, Term, is_null_test, visit_observations,
 };
-use crate::source::file_types::FileType;
-use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "redundant-comparison",
@@ -23,7 +20,7 @@ declare_lint! {
     summary: "comparison already implied by another",
     languages: [All],
     fix: Unsafe,
-    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
+    passes: [SourcePass(check_rootform), FilePass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -34,18 +31,23 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    visit_observations(expressions, file_type, LOGICAL_OPERATORS, |observation| {
-        let Observation::Implied { part, by, operator } = observation else { return };
+fn check_expressions(context: &FileContext<'_>) {
+    visit_observations(
+        context.expressions(),
+        context.file_type(),
+        LOGICAL_OPERATORS,
+        |observation| {
+            let Observation::Implied { part, by, operator } = observation else { return };
 
-        // In `var.tier != null && var.tier == "gold"`, the first test tells the reader that `null` is expected.
-        if is_null_test(part.expr) {
-            return;
-        }
+            // In `var.tier != null && var.tier == "gold"`, the first test tells the reader that `null` is expected.
+            if is_null_test(part.expr) {
+                return;
+            }
 
-        let text = ConditionText::new(expressions.document);
-        out.push(redundant_comparison(text, part, by, *operator));
-    });
+            let text = ConditionText::new(context.document());
+            context.report(redundant_comparison(text, part, by, *operator));
+        },
+    );
 }
 
 /// Creates the diagnostic for an operand of `operator` that has no effect next to the `other` operand.

@@ -11,15 +11,15 @@ mod own_operand;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::refusal::FixHazard;
-use crate::languages::interface::{ExpressionPass, UnitContext, UnitPass};
-use crate::lint::declare_lint;
+use crate::languages::interface::{UnitContext, UnitPass};
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::{
     ConditionText, NullRefinements, as_negation, constant, is_boolean, lower, negation, reduction,
 };
 use crate::semantic::types::{Type, TypeShape};
-use crate::source::file_types::{FileType, Language, Semantics};
+use crate::source::file_types::{Language, Semantics};
 use crate::span::Span;
-use crate::syntax::document::{Document, Expressions, ValueTree};
+use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{span_in_tree, without_parentheses};
 use crate::syntax::reach::visit_parts;
@@ -33,36 +33,39 @@ declare_lint! {
     fix: Either,
     no_fix: "`rf` cannot tell what the conditional is meant to do",
     traits: [RewritesExpressions],
-    passes: [ExpressionPass(check_expressions), UnitPass(check_with_types)],
+    passes: [FilePass(check_expressions), UnitPass(check_with_types)],
 }
 
 /// Reports the conditionals for which the type of the condition does not matter, or cannot be known.
-fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
+fn check_expressions(context: &FileContext<'_>) {
     // Rootform accepts no conditional whose condition is not constant.
-    if file_type.semantics() == Semantics::Rootform {
+    if context.file_type().semantics() == Semantics::Rootform {
         return;
     }
-    let has_types = file_type.language() != Language::Hcl;
+    let has_types = context.file_type().language() != Language::Hcl;
 
-    expressions.visit_trees_with(&["?"], |tree| {
+    context.expressions().visit_trees_with(&["?"], |tree| {
         let refinements = NullRefinements::new(tree);
         visit_conditionals(tree, |conditional| {
             if let Some(diagnostic) = check_same_branches(tree, conditional) {
-                out.push(diagnostic);
+                context.report(diagnostic);
             } else if let Some(repetition) = RepeatedCondition::new(tree, conditional) {
                 if repetition.converted_value().is_none() {
-                    out.push(repetition.diagnostic(
-                        expressions.document,
+                    context.report(repetition.diagnostic(
+                        context.document(),
                         Some(Safety::Safe),
                         &refinements,
                     ));
                 } else if !has_types {
-                    out.push(repetition.diagnostic(expressions.document, None, &refinements));
+                    context.report(repetition.diagnostic(context.document(), None, &refinements));
                 }
             } else if !has_types {
-                out.extend(own_operand::check(tree, conditional, expressions.document, &|_| {
-                    Type::UNKNOWN
-                }));
+                context.report_all(own_operand::check(
+                    tree,
+                    conditional,
+                    context.document(),
+                    &|_| Type::UNKNOWN,
+                ));
             }
         });
     });

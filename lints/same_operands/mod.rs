@@ -7,12 +7,9 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
-use crate::languages::interface::ExpressionPass;
 use crate::languages::rootform::passes::{Source, SourcePass};
-use crate::lint::declare_lint;
+use crate::lint::{FileContext, FilePass, declare_lint};
 use crate::semantic::condition::{ConditionText, OPERATORS, Observation, visit_observations};
-use crate::source::file_types::FileType;
-use crate::syntax::document::Expressions;
 
 declare_lint! {
     name: "same-operands",
@@ -20,7 +17,7 @@ declare_lint! {
     summary: "identical expressions on both sides of an operator",
     languages: [All],
     fix: Unsafe,
-    passes: [SourcePass(check_rootform), ExpressionPass(check_expressions)],
+    passes: [SourcePass(check_rootform), FilePass(check_expressions)],
 }
 
 fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
@@ -29,10 +26,10 @@ fn check_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn check_expressions(expressions: Expressions<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    visit_observations(expressions, file_type, OPERATORS, |observation| {
-        let text = ConditionText::new(expressions.document);
-        out.extend(check(text, observation));
+fn check_expressions(context: &FileContext<'_>) {
+    visit_observations(context.expressions(), context.file_type(), OPERATORS, |observation| {
+        let text = ConditionText::new(context.document());
+        context.report_all(check(text, observation));
     });
 }
 

@@ -7,9 +7,8 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
-use crate::languages::interface::DocumentPass;
-use crate::lint::declare_lint;
-use crate::source::file_types::{FileType, Semantics};
+use crate::lint::{FileContext, FilePass, declare_lint};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::token::{Token, TokenKind};
@@ -21,26 +20,26 @@ declare_lint! {
     languages: [All],
     fix: Safe,
     no_fix: "only a comment that starts with `//` is rewritten",
-    passes: [DocumentPass(check)],
+    passes: [FilePass(check)],
 }
 
-fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    let Document::Native { text, tokens, .. } = document else { return };
-    if file_type.semantics() == Semantics::Terraform {
-        check_block_comments(text, tokens, out);
+fn check(context: &FileContext<'_>) {
+    let Document::Native { text, tokens, .. } = context.document() else { return };
+    if context.file_type().semantics() == Semantics::Terraform {
+        check_block_comments(text, tokens, context);
     }
-    check_line_comments(text, tokens, out);
+    check_line_comments(text, tokens, context);
 }
 
 /// Reports each `/* … */` comment that has several lines, except for the header of the file.
-fn check_block_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) {
+fn check_block_comments(text: &str, tokens: &[Token], context: &FileContext<'_>) {
     let has_header = tokens.first().is_some_and(|first| is_docs_header(first, text));
 
     for token in tokens.iter().skip(usize::from(has_header)) {
         if token.kind == TokenKind::BlockComment && token.text(text).contains('\n') {
             let opening = Span { start: token.span.start, end: token.span.start + 2 };
             let diagnostic = Diagnostic::new(NAME, opening, "comment starts with `/*`");
-            out.push(diagnostic.help("start each line with `#`"));
+            context.report(diagnostic.help("start each line with `#`"));
         }
     }
 }
@@ -64,7 +63,7 @@ fn is_docs_header(first_token: &Token, text: &str) -> bool {
 }
 
 /// Reports each comment that starts with `//`.
-fn check_line_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) {
+fn check_line_comments(text: &str, tokens: &[Token], context: &FileContext<'_>) {
     for token in tokens.iter().filter(|token| token.kind == TokenKind::LineComment) {
         let comment = token.text(text);
         let slash_count = comment.len() - comment.trim_start_matches('/').len();
@@ -77,6 +76,6 @@ fn check_line_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) 
         // `//` becomes one `#`, and so does each further slash of a separator such as `//////`.
         let hashes = "#".repeat(slash_count - 1);
         let fix = Fix::safe("use `#` instead", [Edit::replace(span, hashes)]);
-        out.push(Diagnostic::new(NAME, span, "comment starts with `//`").fix(fix));
+        context.report(Diagnostic::new(NAME, span, "comment starts with `//`").fix(fix));
     }
 }

@@ -5,9 +5,8 @@
 //! ```
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::DocumentPass;
-use crate::lint::declare_lint;
-use crate::source::file_types::{FileType, Semantics};
+use crate::lint::{FileContext, FilePass, declare_lint};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
 use crate::syntax::document::Document;
 
@@ -16,18 +15,18 @@ declare_lint! {
     group: Style,
     summary: "Terraform JSON file with a top-level array",
     languages: [Terraform],
-    passes: [DocumentPass(check)],
+    passes: [FilePass(check)],
 }
 
-fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    if let Document::Json { value, .. } = document
-        && file_type.semantics() == Semantics::Terraform
+fn check(context: &FileContext<'_>) {
+    if let Document::Json { value, .. } = context.document()
+        && context.file_type().semantics() == Semantics::Terraform
         && value.as_array().is_some()
     {
         let bracket = Span { end: value.span.start + 1, ..value.span };
         let message =
             "this file is an array of objects; Terraform accepts that, but one object is usual";
         let diagnostic = Diagnostic::new(NAME, bracket, message);
-        out.push(diagnostic.help("merge the elements into one object"));
+        context.report(diagnostic.help("merge the elements into one object"));
     }
 }

@@ -21,11 +21,10 @@ pub(crate) mod messages;
 mod patterns;
 
 use crate::diagnostic::Diagnostic;
-use crate::languages::interface::DocumentPass;
-use crate::lint::declare_lint;
-use crate::source::file_types::{FileType, Semantics};
+use crate::lint::{FileContext, FilePass, declare_lint};
+use crate::source::file_types::Semantics;
 use crate::span::Span;
-use crate::syntax::document::{BodyItems, Document, Node};
+use crate::syntax::document::{BodyItems, Node};
 use attributes::difference_in;
 
 declare_lint! {
@@ -34,7 +33,7 @@ declare_lint! {
     summary: "schema that only works with `rf`",
     languages: [WithSchema],
     reported_for: File,
-    passes: [DocumentPass(check)],
+    passes: [FilePass(check)],
 }
 
 /// The types of the blocks in a schema, with their numbers of labels.
@@ -49,17 +48,17 @@ const BLOCKS: [(&str, usize); 8] = [
     ("variant", 1),
 ];
 
-fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>) {
-    if file_type.semantics() != Semantics::Schema {
+fn check(context: &FileContext<'_>) {
+    if context.file_type().semantics() != Semantics::Schema {
         return;
     }
 
-    let top_level = document.top_level();
-    check_required_attributes(top_level, out);
+    let top_level = context.document().top_level();
+    check_required_attributes(top_level, context);
 
     let mut pending = vec![PendingBody { items: top_level, is_in_variant: false }];
     while let Some(body) = pending.pop() {
-        check_one_of_blocks(&body, out);
+        check_one_of_blocks(&body, context);
 
         for (block_type, label_count) in BLOCKS {
             let is_in_variant =
@@ -70,7 +69,7 @@ fn check(document: Document<'_>, file_type: FileType, out: &mut Vec<Diagnostic>)
                     if let Some(difference) =
                         difference_in(attribute, block, block_type, body.items)
                     {
-                        out.push(unportable(attribute.extent(), difference));
+                        context.report(unportable(attribute.extent(), difference));
                     }
                 }
                 pending.push(PendingBody { items: block.items(), is_in_variant });
@@ -87,18 +86,18 @@ struct PendingBody<'t> {
 }
 
 /// Reports a missing `__schema` or `__id` at the first item of the file.
-fn check_required_attributes(top_level: BodyItems<'_>, out: &mut Vec<Diagnostic>) {
+fn check_required_attributes(top_level: BodyItems<'_>, context: &FileContext<'_>) {
     let start = top_level.iter().next().map_or(Span::at(0), Node::name_span);
 
     for name in ["__schema", "__id"] {
         if top_level.find(name).is_none() {
             let diagnostic = unportable(start, &format!("requires `{name}`")).with_subjects([name]);
-            out.push(diagnostic.help("add it at the start of the file"));
+            context.report(diagnostic.help("add it at the start of the file"));
         }
     }
 }
 
-fn check_one_of_blocks(body: &PendingBody<'_>, out: &mut Vec<Diagnostic>) {
+fn check_one_of_blocks(body: &PendingBody<'_>, context: &FileContext<'_>) {
     for (position, one_of) in body.items.blocks("one_of", 0).enumerate() {
         let difference = if body.is_in_variant {
             "ignores a `one_of` in a variant"
@@ -109,7 +108,7 @@ fn check_one_of_blocks(body: &PendingBody<'_>, out: &mut Vec<Diagnostic>) {
         } else {
             continue;
         };
-        out.push(unportable(one_of.header(), difference));
+        context.report(unportable(one_of.header(), difference));
     }
 }
 

@@ -7,7 +7,7 @@ use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::Refusal;
 use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::interface::{
-    Analyzer, DocumentPass, EnabledPasses, ExpressionPass, FileReport, Pass, SingleFile, TextPass,
+    Analyzer, EnabledPasses, FileReport, Pass, SingleFile, TextPass,
 };
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
@@ -15,24 +15,61 @@ use crate::source::file_types::FileType;
 use crate::source::file_types::Semantics;
 use crate::source::text::BOM;
 use crate::span::{Span, overlapping};
-use crate::syntax::document::{Document, PlainText, is_bodies};
+use crate::syntax::document::{Document, Expressions, PlainText, is_bodies};
 use crate::syntax::hcl1;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::text::{contains_rare, find_word, is_name_part};
 use foldhash::HashSet;
-use std::cell::LazyCell;
+use std::cell::{LazyCell, RefCell};
 use std::path::Path;
 
-/// Like [`DocumentPass`], with a function that tells which wrappers the formatter removes in the file.
-pub(crate) struct WrapperPass(
-    pub(crate) fn(Document<'_>, FileType, LazyWrapperRules<'_>, &mut Vec<Diagnostic>),
-);
+/// Checks a file of any language that has no syntax errors.
+pub(crate) struct FilePass(pub(crate) fn(&FileContext<'_>));
 
-impl Pass for WrapperPass {}
+impl Pass for FilePass {}
 
-/// A file's [`WrapperRules`], which may need its schema or a search of the repository.
-pub(crate) type LazyWrapperRules<'a> = &'a dyn Fn() -> WrapperRules;
+/// The file that a [`FilePass`] checks, and the diagnostics that it has reported.
+pub(crate) struct FileContext<'a> {
+    expressions: Expressions<'a>,
+    file_type: FileType,
+    wrapper_rules: LazyWrapperRules<'a>,
+    diagnostics: RefCell<Vec<Diagnostic>>,
+}
+
+/// A function that returns a file's [`WrapperRules`].
+type LazyWrapperRules<'a> = &'a dyn Fn() -> WrapperRules;
+
+impl<'a> FileContext<'a> {
+    pub(crate) const fn document(&self) -> Document<'a> {
+        self.expressions.document
+    }
+
+    pub(crate) const fn file_type(&self) -> FileType {
+        self.file_type
+    }
+
+    /// Returns the values that the file's tool evaluates. Some strings in JSON are plain text.
+    pub(crate) const fn expressions(&self) -> Expressions<'a> {
+        self.expressions
+    }
+
+    /// Returns the rules by which the formatter removes wrappers. This may load a schema or search the repository, so
+    /// only ask once the file is known to have a wrapper.
+    pub(crate) fn wrapper_rules(&self) -> WrapperRules {
+        (self.wrapper_rules)()
+    }
+
+    pub(crate) fn report(&self, diagnostic: Diagnostic) {
+        self.diagnostics.borrow_mut().push(diagnostic);
+    }
+
+    pub(crate) fn report_all(&self, diagnostics: impl IntoIterator<Item = Diagnostic>) {
+        for diagnostic in diagnostics {
+            self.report(diagnostic);
+        }
+    }
+}
 
 /// Checks a file, also against the schema of `subject`. Returns the result and the suppressions in it.
 ///
@@ -208,23 +245,21 @@ impl DocumentChecker<'_> {
     }
 
     fn run_passes(&self, document: Document<'_>, report: &mut FileReport) {
-        let file_type = report.file_type;
-        let mut diagnostics = Vec::new();
-        for (_, DocumentPass(check)) in self.passes.of_type() {
-            check(document, file_type, &mut diagnostics);
-        }
-        for (_, WrapperPass(check)) in self.passes.of_type() {
-            check(document, file_type, self.wrapper_rules, &mut diagnostics);
-        }
-        report.add_all(diagnostics);
-
         let expressions = match self.subject {
             Some(subject) => document.expressions_in_file(subject.path),
             None => document.expressions(PlainText::None),
         };
-        for (_, ExpressionPass(check)) in self.passes.of_type() {
-            check(expressions, file_type, &mut report.diagnostics);
+        let context = FileContext {
+            expressions,
+            file_type: report.file_type,
+            wrapper_rules: self.wrapper_rules,
+            diagnostics: RefCell::default(),
+        };
+
+        for (_, FilePass(check)) in self.passes.of_type() {
+            check(&context);
         }
+        report.add_all(context.diagnostics.into_inner());
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) use canceled::{CanceledEntry, canceled_entries};
 pub(crate) use declaration::FixKind;
 pub(crate) use declaration::{LintDeclaration, ReportedFor, declare_lint};
 pub(crate) use driver_config::DriverConfigCheck;
-pub(crate) use file::{LazyWrapperRules, WrapperPass, check_file, collect_directives};
+pub(crate) use file::{FileContext, FilePass, check_file, collect_directives};
 pub(crate) use filter::{ReportFilter, add_from_unit};
 pub(crate) use group::Group;
 pub(crate) use level::is_group;

@@ -17,7 +17,7 @@ use super::passes::{may_have_wrapper, write_as_literal};
 use super::suppressed::SuppressedValues;
 use super::unneeded_wrappers::WrapperRules;
 use super::value::{AttributeValue, LineJoining};
-use super::wrappers::WrapperPass;
+use super::wrappers::WrapperRemover;
 use crate::diagnostic::edit::Edit;
 use crate::fmt::document::TokenDocument;
 use crate::schema::Value;
@@ -39,7 +39,7 @@ pub(in crate::fmt) fn edits(
     let passes = ValuePasses {
         doc,
         writes_literals,
-        wrappers: WrapperPass::new(doc, rules),
+        wrappers: WrapperRemover::new(doc, rules),
         suppressed: SuppressedValues::find(doc),
     };
     for attribute in doc.unskipped(0..doc.outline.len()).filter(|&item| !doc.is_block(item)) {
@@ -52,7 +52,7 @@ pub(in crate::fmt) fn edits(
 struct ValuePasses<'a> {
     doc: &'a TokenDocument<'a>,
     writes_literals: bool,
-    wrappers: WrapperPass<'a>,
+    wrappers: WrapperRemover<'a>,
     suppressed: SuppressedValues,
 }
 

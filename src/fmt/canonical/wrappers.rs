@@ -13,14 +13,14 @@ use crate::syntax::unwrap::{
 };
 use std::cell::OnceCell;
 
-/// The pass that removes the wrappers of one file.
-pub(super) struct WrapperPass<'a> {
+/// Removes the wrappers of one file.
+pub(super) struct WrapperRemover<'a> {
     doc: &'a TokenDocument<'a>,
     analysis: WrapperAnalysis<'a>,
     ignored: OnceCell<IgnoredWrappers>,
 }
 
-impl<'a> WrapperPass<'a> {
+impl<'a> WrapperRemover<'a> {
     pub(super) fn new(doc: &'a TokenDocument<'a>, rules: WrapperRules) -> Self {
         let analysis = WrapperAnalysis::new(doc.text, doc.tokens, doc.outline, rules);
         Self { doc, analysis, ignored: OnceCell::new() }

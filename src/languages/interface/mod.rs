@@ -19,9 +19,7 @@ mod unit_pass;
 pub(crate) use declared_resource::DeclaredResource;
 pub(crate) use edge::{EdgeReason, UnitEdge};
 pub(crate) use options::{LintOptions, Options};
-pub(crate) use pass::{
-    CountsErrors, DocumentPass, EnabledPass, EnabledPasses, ExpressionPass, Pass, TextPass,
-};
+pub(crate) use pass::{CountsErrors, EnabledPass, EnabledPasses, Pass, TextPass};
 pub(crate) use path_collector::PathCollector;
 pub(crate) use read_filter::ReadFilter;
 pub(crate) use reads::{FileRead, Reads, Usage};

@@ -5,9 +5,8 @@ use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::languages::lint_files::custom::CustomLint;
 use crate::languages::lint_files::migrations::Migration;
-use crate::source::file_types::{Family, FileType};
+use crate::source::file_types::Family;
 use crate::span::Span;
-use crate::syntax::document::{Document, Expressions};
 use std::any::{Any, TypeId};
 use std::sync::Arc;
 
@@ -28,15 +27,7 @@ pub(crate) trait Pass: Any + Sync {
 /// and line endings are part of a value.
 pub(crate) struct TextPass(pub(crate) fn(&str, &[Span], &mut Vec<Diagnostic>));
 
-/// Checks a document of any language that has no syntax errors.
-pub(crate) struct DocumentPass(pub(crate) fn(Document<'_>, FileType, &mut Vec<Diagnostic>));
-
-/// Checks the expressions in such a document.
-pub(crate) struct ExpressionPass(pub(crate) fn(Expressions<'_>, FileType, &mut Vec<Diagnostic>));
-
 impl Pass for TextPass {}
-impl Pass for DocumentPass {}
-impl Pass for ExpressionPass {}
 
 /// A pass with its lint.
 #[derive(Clone, Copy)]

@@ -141,7 +141,7 @@ impl Pipeline<'_> {
             Step::LineEndings | Step::GroupSpacing => None,
             Step::AttributesByName => order::sort_attributes(doc, plan.sort_attributes),
             Step::LanguageForm => match plan.form {
-                Form::Layout => None,
+                Form::General => None,
                 Form::Rootform => {
                     apply_if_any(doc.text, &rootform::edits(doc, plan.writes_literals))
                 }
@@ -156,7 +156,8 @@ impl Pipeline<'_> {
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
             Step::BlankLines => self.set_blank_lines(doc),
             Step::Layout => {
-                let is_for_hcl1 = || plan.form == Form::Layout && plan.reader.is_for_hcl1(doc.text);
+                let is_for_hcl1 =
+                    || plan.form == Form::General && plan.reader.is_for_hcl1(doc.text);
                 skip::lay_out_unskipped(doc, is_for_hcl1, self.scratch)?
             }
             Step::FullStyle => plan.full_style.and_then(|width| full::step(doc, width)),

@@ -4,7 +4,7 @@
 //! | --- | --- | --- | --- |
 //! | Rootform | line endings, labels, values, order, blank lines, layout | | |
 //! | Terraform | labels and values as in `terraform fmt`, layout | values, order | order, sorting by name, full style |
-//! | Layout | layout | labels, values, order | full style |
+//! | General | layout | labels, values, order | full style |
 
 use super::canonical::order::GeneralOrder;
 use super::canonical::unneeded_wrappers::WrapperRules;
@@ -129,14 +129,14 @@ impl<'s> FormatPlan<'s> {
 
         match form {
             _ if context.is_layout_only => Self {
-                form: Form::Layout,
+                form: Form::General,
                 wrappers: None,
                 order: ItemOrder::AsWritten,
                 spaces_groups: false,
                 full_style: None,
                 ..common
             },
-            Form::Layout => common,
+            Form::General => common,
             Form::Terraform if context.is_excerpt => {
                 Self { sort_attributes: style.sorted_attributes(), ..common }
             }
@@ -180,14 +180,14 @@ impl<'s> ItemOrder<'s> {
             Form::Terraform if style.has_canonical_order() || style.terraform_order => {
                 Self::General(GeneralOrder::of_terraform(style))
             }
-            Form::Layout if style.has_canonical_order() => match context.schema {
+            Form::General if style.has_canonical_order() => match context.schema {
                 FileSchema::None => Self::General(GeneralOrder::of_other_file(style)),
                 FileSchema::Unusable => Self::AsWritten,
                 FileSchema::Loaded(schema, body) => {
                     Self::General(GeneralOrder::of_schema(style, schema, body, !context.is_excerpt))
                 }
             },
-            Form::Rootform | Form::Terraform | Form::Layout => Self::AsWritten,
+            Form::Rootform | Form::Terraform | Form::General => Self::AsWritten,
         }
     }
 }

@@ -4,7 +4,7 @@ use super::discovery::discover::{self, FileEntry, LeavesOut, SearchBounds};
 use super::discovery::unrelated::{is_foreign_json, is_shell_settings};
 use super::discovery::{PathFilter, UncheckedReason, has_other_format};
 use super::file::CheckState;
-use super::formatter::file_formatter::decided_style_of;
+use super::formatter::canonical::decided_style_of;
 use super::schema_users::with_subject;
 use super::{Project, analyzers};
 use crate::config::Config;

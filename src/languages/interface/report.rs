@@ -49,7 +49,6 @@ impl FileReport {
         }
     }
 
-    /// Adds the diagnostics of checks that only return their text, as the public passes do.
     pub(crate) fn add_all(&mut self, diagnostics: impl IntoIterator<Item = Diagnostic>) {
         self.diagnostics.extend(diagnostics);
     }

@@ -12,7 +12,7 @@ use super::discovery::discover::Discovered;
 use super::discovery::error::Problem;
 use super::discovery::scope::Subdirectories;
 use super::file::{ChangeEffect, FileDiscovery, FilePurpose};
-use super::formatter::file_formatter::decided_style_of;
+use super::formatter::canonical::decided_style_of;
 use super::graph::UnitGraph;
 use super::schema_users::{checked_files_below, with_subject};
 use crate::db::{Files, ParsedFile, parent};

@@ -4,7 +4,8 @@ mod attribute_order;
 mod canonical;
 mod text;
 
-use super::formatter::file_formatter::{CanonicalExemption, FileFormatter};
+use super::formatter::canonical::CanonicalExemption;
+use super::formatter::file_formatter::FileFormatter;
 use super::not_hcl::why_unread_is_skipped;
 
 use super::discovery::discover::FileEntry;

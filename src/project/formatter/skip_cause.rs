@@ -31,7 +31,7 @@ pub(crate) fn why_not_formatted(
             // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
             // `type = string`. This would break a template or a module for Terraform 0.11. It unwraps in Rootform too.
             candidate.has_suspect_interpolations = match file_type.kind.form {
-                Form::Layout => false,
+                Form::General => false,
                 Form::Rootform => true,
                 // Whitespace is too common a change for a hook to search the repository, unless there is a placeholder.
                 Form::Terraform => {

@@ -8,7 +8,7 @@ pub(super) static BAKE: FileKind = FileKind {
     language: Language::Bake,
     files: &["docker-bake.hcl", "docker-bake.override.hcl"],
     json_files: &["docker-bake.json", "docker-bake.override.json"],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: false,
     semantics: Semantics::Unknown,
     is_placeholder: |_| false,

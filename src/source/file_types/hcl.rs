@@ -12,7 +12,7 @@ pub(super) static HCL: FileKind = FileKind {
     language: Language::Hcl,
     files: &["*.hcl"],
     json_files: &["*.hcl.json"],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: true,
     semantics: Semantics::Unknown,
     is_placeholder,

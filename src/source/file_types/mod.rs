@@ -73,11 +73,12 @@ pub(crate) struct FileKind {
     pub(crate) is_placeholder: fn(&str) -> bool,
 }
 
-/// The canonical form of files in native syntax. It includes the layout.
+/// What the formatter always does to a file in native syntax, in addition to the layout.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Form {
-    /// Only layout.
-    Layout,
+    /// Nothing that is particular to its language. It may still get the general canonical form, as
+    /// `project/formatter/canonical.rs` decides.
+    General,
     /// The form of Rootform sources: order, literals and blank lines.
     Rootform,
     /// The form that `terraform fmt` writes.
@@ -281,7 +282,7 @@ mod tests {
     #[test]
     fn names_of_stacks_do_not_match_those_of_terraform() {
         let form_of = |name: &str| FileType::of(Path::new(name)).kind.form;
-        assert_eq!(form_of("app.tfstack.hcl"), Form::Layout);
+        assert_eq!(form_of("app.tfstack.hcl"), Form::General);
         assert_eq!(form_of("app.tofu"), Form::Terraform);
     }
 }

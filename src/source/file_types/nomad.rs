@@ -8,7 +8,7 @@ pub(super) static NOMAD: FileKind = FileKind {
     language: Language::Nomad,
     files: &["*.nomad", "*.nomad.hcl"],
     json_files: &[],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: false,
     semantics: Semantics::Unknown,
     is_placeholder,

@@ -8,7 +8,7 @@ pub(super) static PACKER: FileKind = FileKind {
     language: Language::Packer,
     files: &["*.pkr.hcl", "*.pkrvars.hcl"],
     json_files: &["*.pkr.json", "*.pkrvars.json"],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: false,
     semantics: Semantics::Unknown,
     is_placeholder: |_| false,

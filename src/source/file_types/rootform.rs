@@ -24,7 +24,7 @@ pub(crate) const ROOTFORM_LOCK: &str = "rootform.lock";
 pub(super) static LOCK: FileKind = FileKind {
     files: &[ROOTFORM_LOCK],
     json_files: &[],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: false,
     semantics: Semantics::Unknown,
     ..ROOTFORM

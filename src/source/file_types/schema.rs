@@ -8,7 +8,7 @@ pub(super) static SCHEMA: FileKind = FileKind {
     language: Language::Schema,
     files: &["*.schema.hcl"],
     json_files: &["*.schema.hcl.json"],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: true,
     semantics: Semantics::Schema,
     is_placeholder: |_| false,

@@ -37,7 +37,7 @@ pub(super) static TERRAFORM: FileKind = FileKind {
 pub(super) static STACKS: FileKind = FileKind {
     files: &["*.tfcomponent.hcl", "*.tfdeploy.hcl", "*.tfstack.hcl"],
     json_files: &["*.tfcomponent.json", "*.tfdeploy.json", "*.tfstack.json"],
-    form: Form::Layout,
+    form: Form::General,
     semantics: Semantics::Unknown,
     ..TERRAFORM
 };

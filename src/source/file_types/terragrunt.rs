@@ -11,7 +11,7 @@ pub(super) static TERRAGRUNT: FileKind = FileKind {
     language: Language::Terragrunt,
     files: &[UNIT_FILE, "terragrunt.stack.hcl", "terragrunt.values.hcl", "root.hcl"],
     json_files: &["terragrunt.hcl.json"],
-    form: Form::Layout,
+    form: Form::General,
     formats_json: false,
     semantics: Semantics::Terragrunt,
     is_placeholder: |_| false,

@@ -28,7 +28,7 @@ impl BlockTypes {
         let order = match file_type.kind.form {
             Form::Rootform => return types,
             Form::Terraform => GeneralOrder::of_terraform(style),
-            Form::Layout => GeneralOrder::of_other_file(style),
+            Form::General => GeneralOrder::of_other_file(style),
         };
 
         let mut reader = Reader::default();

@@ -1,11 +1,15 @@
 //! `deprecated-block`: a block whose type a schema or a migration marks as deprecated.
 //!
 //! ```hcl
+//! server { … }                                 # its schema has `replaced_by = "listener"`
 //! resource "aws_s3_bucket_object" "logo" { … } # use `aws_s3_object` instead
 //! ```
 //!
-//! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
-//! adds the fixes, the backends, the archived providers, and the migrations of the configuration.
+//! In plain HCL, `src/schema/validate/deprecated.rs` does the whole check, including the fix, while it compares a file
+//! with its schema.
+//!
+//! In Terraform, the provider's schema has the deprecations, and the pass below adds the fixes, the backends, the archived
+//! providers, and the migrations of the configuration.
 //!
 //! Besides its pass, these modules report it, with the texts in `messages.rs`:
 //!

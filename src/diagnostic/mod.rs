@@ -62,7 +62,7 @@ pub struct Diagnostic {
     /// Only set if the fix is confined to one file. [`Project::fix`](crate::project::Project::fix) also applies fixes
     /// that span several.
     pub fix: Option<Fix>,
-    /// The most that it can be. The severity of its lint may be lower.
+    /// The highest severity that it can have. If its lint's severity is lower, that one applies.
     pub(crate) severity: Severity,
     pub(crate) quoted_code: QuotedCode,
     /// What it assumes about the source root.

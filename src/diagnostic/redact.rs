@@ -2,8 +2,8 @@
 //!
 //! A computed value carries its secrecy, so a message never gets it. Source code does not: syntax errors and the
 //! lints of single files are reported before it is known what is secret. So a diagnostic says which source it
-//! [is about](Diagnostic::about), and loses all its texts if that source is secret. No text is rewritten.
-//! Excerpts of the source are masked by [`crate::report`].
+//! [is about](Diagnostic::about), and loses all its texts if that source is secret. The engine then catches any
+//! other quotation of a secret (`project/secrets/quotations.rs`), and [`crate::report`] masks the excerpts.
 
 use super::QuotedCode;
 use crate::diagnostic::edit::Edit;

@@ -176,7 +176,7 @@ impl Omission {
         }
     }
 
-    /// Returns the one for an unformatted file that stays as it is, because other code embeds it.
+    /// Returns the omission for an unformatted file that stays as it is, because other code embeds it.
     pub(crate) fn of_embedded_file() -> Self {
         Self::new(OmissionKind::Format, OmissionReason::SkippedFile { cause: SkipCause::Embedded })
     }

@@ -1,5 +1,5 @@
-//! Finds the secrets in files. This is the only place that decides which text of a file no output may show: reports,
-//! both sides of diffs, errors of the configuration and hover all ask it.
+//! Finds the secrets in files. Reports, both sides of diffs, configuration errors, and hovers all ask it which text they
+//! must not show. `docs/dev/engine.md` lists the other mechanisms, such as the marks on computed values.
 //!
 //! | In | Hidden |
 //! | --- | --- |

@@ -156,7 +156,8 @@ impl PartFinder<'_> {
         }
     }
 
-    /// Shows the literal in `length(var.hosts) > 0` or `var.stage == "live"`. One that may equal a secret is a secret.
+    /// Shows the literal in `length(var.hosts) > 0` or `var.stage == "live"`. A literal that is compared with a
+    /// secret stays hidden, since the two may be equal.
     fn show_compared_literal(&mut self, operation: &BinaryOp) {
         use BinaryOperator::{Eq, Greater, GreaterEq, Less, LessEq, NotEq};
 

@@ -1,6 +1,6 @@
 //! Checks that a layer only imports the layers below it.
 //!
-//! `docs/dev/architecture.md` lists the layers of `src`. The largest of them list their own layers in their `mod.rs`.
+//! `docs/dev/architecture.md` lists the layers of `src`. Some of them list their own layers in their `mod.rs`.
 
 use super::module_tree::{ItemPath, MODULES, ModuleTree, split_path};
 use regex::Regex;

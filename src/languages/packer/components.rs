@@ -1,7 +1,7 @@
 //! The provisioners, post-processors, builders and data sources that are built into Packer.
 
-use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason};
 use crate::languages::table_checker::{TableChecker, TableItem};
 use crate::messages::{
     attribute_group, conflicting_attributes, deprecated_block, invalid_label, missing_attribute,

@@ -2,9 +2,9 @@
 
 use super::successors::{mentioned_attribute, mentioned_block};
 use super::{BodyPosition, OWN_ATTRIBUTES, SchemaRole, SchemaValidator};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::name_remedies::{item_remedy, item_rename, name_remedy};
-use crate::diagnostic::Diagnostic;
 use crate::messages::unknown_attribute;
 use crate::schema::built_in::may_be_new;
 use crate::schema::evaluate::type_of;

@@ -16,9 +16,9 @@ use super::providers::TypeDefinition;
 use super::steps::{InvalidStep, StepFault, ValueAtPath, follow};
 use super::usage_check::check_usage;
 use super::{PathRead, PathUsage};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply_within};
 use crate::diagnostic::omission::SchemaLabel;
-use crate::diagnostic::Diagnostic;
 use crate::languages::rootform::value::attribute_path_fault;
 use crate::messages::{unknown_path, wrong_path_type};
 use crate::providers::{

@@ -6,8 +6,8 @@
 //!
 //! Each message ends with the name of the schema, such as `(hashicorp/aws 6.46.0)`.
 
-use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::providers::{CORE, DefinitionKind, ProviderSchema, VersionFit};
 use crate::text::on_one_line;
 use crate::version::{Version, VersionConstraint};

@@ -7,8 +7,8 @@ use super::facts::ModuleFacts;
 use super::recorder::validate_and_record;
 use super::validation::ValidatedModule;
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
 use crate::diagnostic::UnitDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
 use crate::languages::terraform::model::{Module, ModuleSources};
 use crate::languages::terraform::providers::{
     ModuleProviders, RootRun, SchemaBinder, SingleVersion,

@@ -231,15 +231,14 @@ impl UnitConfig<'_> {
     /// Returns the values that an expression has with the different branches of its conditions.
     pub(crate) fn alternatives(self, tree: &ValueTree<'_>, expression: &Expression) -> Vec<Type> {
         let mut values = Vec::new();
-        let mut next_choices = Some(BranchChoices::default());
-        while let Some(choices) = next_choices {
-            let mut state =
-                EvaluationState { choices: Some(choices), ..EvaluationState::default() };
+        let choices = Some(BranchChoices::default());
+        let mut next_state = Some(EvaluationState { choices, ..EvaluationState::default() });
+        while let Some(mut state) = next_state {
             let value = ConfigScope::new(self, &mut state).infer(tree, expression);
             if !values.contains(&value) {
                 values.push(value);
             }
-            next_choices = state.choices.and_then(BranchChoices::next);
+            next_state = state.with_next_choices();
         }
         values
     }

@@ -22,6 +22,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
+use std::mem;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -39,13 +40,31 @@ pub(super) struct EvaluationState {
     /// The directory of the unit that is run, if the file is evaluated for `read_terragrunt_config`.
     pub(super) reading_unit: Option<PathBuf>,
     /// The local values that are evaluated already.
-    pub(super) locals: HashMap<LocalKey, Type>,
+    pub(super) locals: HashMap<LocalKey, LocalValue>,
+    /// Whether the current local value may differ with other `choices`.
+    pub(super) depends_on_choices: bool,
     /// The number of expressions that are waiting for the current expression. See [`MAX_DEPTH`].
     pub(super) depth: usize,
     /// Whether the outputs of dependencies are checked. Terragrunt reads them after the local values.
     pub(super) has_outputs: bool,
     /// The expressions that have failed so far, if the evaluator collects them.
     pub(super) failures: Vec<ConfigFailure>,
+}
+
+impl EvaluationState {
+    /// Returns the state for the next combination of branches, or `None` if all have been taken. It keeps the local
+    /// values that are the same in every combination.
+    pub(super) fn with_next_choices(mut self) -> Option<Self> {
+        let choices = self.choices?.next()?;
+        self.locals.retain(|_, local| !local.depends_on_choices);
+        Some(Self { choices: Some(choices), locals: self.locals, ..Self::default() })
+    }
+}
+
+/// The result of evaluating a local value.
+pub(super) struct LocalValue {
+    value: Type,
+    depends_on_choices: bool,
 }
 
 /// The file and the name of a local value.
@@ -96,6 +115,8 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         span_in_file: &dyn Fn(Span) -> Span,
     ) -> InferredValue {
         if self.state.depth == MAX_DEPTH {
+            // Another branch may reach the same value through a shorter chain.
+            self.state.depends_on_choices = true;
             self.record_omission(UncheckedValues::TooLarge);
             return Type::UNKNOWN.into();
         }
@@ -132,17 +153,25 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     pub(super) fn evaluate_local(&mut self, file: &Path, name: &str) -> Option<Type> {
         let key = LocalKey { file: file.to_owned(), name: name.to_owned() };
         if let Some(cached) = self.state.locals.get(&key) {
-            return Some(cached.clone());
+            self.state.depends_on_choices |= cached.depends_on_choices;
+            return Some(cached.value.clone());
         }
 
         let parsed = self.config.files.get::<ParsedFile>(file);
         let items = parsed.valid_document()?.top_level();
         let attribute = items.blocks("locals", 0).find_map(|block| block.attribute(name))?;
 
-        // If the local value refers to itself, the inner lookup finds this entry and ends the recursion.
-        self.state.locals.insert(key.clone(), Type::UNKNOWN);
+        // If the local value refers to itself, the inner lookup finds this entry and ends the recursion. Another branch
+        // may enter the cycle elsewhere.
+        let pending = LocalValue { value: Type::UNKNOWN, depends_on_choices: true };
+        self.state.locals.insert(key.clone(), pending);
+
+        let reader_depends_on_choices = mem::take(&mut self.state.depends_on_choices);
         let value = self.evaluate_attribute(file, attribute);
-        self.state.locals.insert(key, value.clone());
+        let depends_on_choices = self.state.depends_on_choices;
+        self.state.depends_on_choices |= reader_depends_on_choices;
+
+        self.state.locals.insert(key, LocalValue { value: value.clone(), depends_on_choices });
         Some(value)
     }
 
@@ -288,6 +317,7 @@ impl InferenceScope for ConfigScope<'_, '_> {
     }
 
     fn choose(&mut self, count: usize) -> Option<usize> {
+        self.state.depends_on_choices = true;
         self.state.choices.as_mut()?.choose(count)
     }
 

@@ -98,8 +98,10 @@ impl Hole {
     /// Returns the lengths that the hole may have at the start of `rest`, with the preferred one first. `tokens` are
     /// the tokens of `rest`, or empty if it starts inside a token.
     pub(super) fn lengths(self, rest: &str, tokens: &[Token]) -> Vec<usize> {
+        // A minified file is one long line, so the search for its end has to stop early.
+        let line = &rest[..rest.floor_char_boundary(MAX_LINE_LENGTH)];
         let length_of =
-            |is_part: fn(char) -> bool| rest.find(|c| !is_part(c)).unwrap_or(rest.len());
+            |is_part: fn(char) -> bool| line.find(|c| !is_part(c)).unwrap_or(line.len());
         let up_to =
             |length: usize| (0..=length).filter(|end| rest.is_char_boundary(*end)).collect();
 
@@ -113,13 +115,13 @@ impl Hole {
             | Self::Operation
             | Self::Expression
             | Self::List => self.code_lengths(tokens),
-            Self::Word => up_to(length_of(|c| !c.is_whitespace()).min(MAX_LINE_LENGTH)),
+            Self::Word => up_to(length_of(|c| !c.is_whitespace())),
             Self::Phrase
             | Self::Text
             | Self::InnerQuotation
             | Self::Raw
             | Self::RawWithQuotes
-            | Self::Format => up_to(length_of(|c| !matches!(c, '\r' | '\n')).min(MAX_LINE_LENGTH)),
+            | Self::Format => up_to(length_of(|c| !matches!(c, '\r' | '\n'))),
             Self::Lines => up_to(rest.len().min(MAX_LENGTH)),
             Self::YamlText => yaml_text_length(rest).into_iter().collect(),
             Self::YamlItems => {

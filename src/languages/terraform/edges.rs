@@ -57,7 +57,8 @@ pub(super) fn module_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEdge> 
     // The units of a module mostly include the same files.
     let mut unit_edges = IndexSet::new();
     for unit in orchestrator(files).deployments_of(directory, files) {
-        let unit_paths = unit.configs.iter().chain(&unit.templates).chain(unit.stack_files());
+        let templates = orchestrator(files).templates_of(&unit, files);
+        let unit_paths = unit.configs.iter().chain(&templates).chain(unit.stack_files());
         unit_edges.extend(UnitEdge::all(EdgeReason::Uses, unit_paths));
         unit_edges.insert(UnitEdge::new(EdgeReason::Uses, unit.home()));
     }
@@ -199,7 +200,8 @@ pub(crate) fn root_input_edges(directory: &Path, files: Files<'_>) -> Vec<UnitEd
 /// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
 pub(crate) fn generated_file_edges(unit: &Deployment, files: Files<'_>) -> Vec<UnitEdge> {
     let directory = unit.modules.first().unwrap_or(&unit.directory);
-    let generated_files = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
+    let generated_files =
+        unit.generated(files).into_iter().map(|file| ModuleFile::generated(&file, files));
     let copied_files = files.get::<Module>(unit.home()).files.clone();
     let module =
         Module::new(directory.clone(), generated_files.chain(copied_files).collect(), Vec::new());

@@ -23,8 +23,8 @@ pub(super) fn check(search: &UseSearch<'_>) -> RenameVerdict {
         return Ok(());
     }
 
-    for generated_file in index.units.iter().flat_map(|unit| &unit.generated) {
-        check_generated_call(search, generated_file)?;
+    for generated_file in index.units.iter().flat_map(|unit| unit.generated(search.files)) {
+        check_generated_call(search, &generated_file)?;
     }
 
     for path in search.candidate_files() {
@@ -70,7 +70,7 @@ fn check_added_files(search: &UseSearch<'_>, unit: &TerragruntUnit) -> RenameVer
         search.rename.check_syntax(path, search.files)?;
     }
 
-    for generated_file in &unit.generated {
+    for generated_file in &unit.generated(search.files) {
         if may_use_name(search, generated_file, search.name_before_rename())
             || may_use_name(search, generated_file, search.rename.name)
         {

@@ -3,14 +3,18 @@
 use super::arguments::{UsedVariableFiles, may_pass_variable};
 use super::input_keys::PossibleInputs;
 use super::model::stacks::{StackExpansion, StackIndex, doubt_about_stack};
-use super::model::unit::{find_unit_file, mentions_directory};
+use super::model::unit::{
+    GeneratedCalls, RepositoryTemplates, find_unit_file, mentions_directory, templates_of,
+};
 use super::planning::is_planned_in;
 use super::unit_values::unit_values;
 use super::{STACK_FILE, Terragrunt, TerragruntUnit, UnitIndex, module_rename};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::languages::interface::symbols::SymbolRename;
-use crate::languages::terraform::deployment::{Deployment, Orchestrator, UnitModule, UnitValues};
+use crate::languages::terraform::deployment::{
+    Deployment, GeneratedFiles, Orchestrator, UnitModule, UnitValues,
+};
 use crate::languages::terraform::editor::{RenameVerdict, UseSearch};
 use crate::languages::terraform::evaluation::EvaluationPurpose;
 use crate::source::file_types::UNIT_FILE;
@@ -20,6 +24,14 @@ use std::sync::Arc;
 impl Orchestrator for Terragrunt {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
         Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
+    }
+
+    fn generated_by(&self, deployment: &Deployment, files: Files<'_>) -> Arc<GeneratedFiles> {
+        files.get(&deployment.directory)
+    }
+
+    fn templates_of(&self, deployment: &Deployment, files: Files<'_>) -> Vec<PathBuf> {
+        templates_of(deployment, files)
     }
 
     fn remote_module_of(&self, directory: &Path, files: Files<'_>) -> Option<UnitModule> {
@@ -84,7 +96,7 @@ impl Orchestrator for Terragrunt {
     }
 
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool {
-        UnitIndex::around(parent(path), files).templates.contains(path)
+        files.get::<RepositoryTemplates>(&files.repository(parent(path))).0.contains(path)
     }
 
     fn uses_variable_file(&self, path: &Path, files: Files<'_>) -> bool {
@@ -105,11 +117,11 @@ impl Orchestrator for Terragrunt {
 
     fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>> {
         let index = UnitIndex::around(module, files);
-        let calling_texts =
-            index.generated_calls.iter().filter(|text| mentions_directory(text, module));
-        let added_texts =
-            index.units_running(module).flat_map(|unit| &unit.generated).map(|file| &file.text);
-        calling_texts.chain(added_texts).cloned().collect()
+        let calls = files.get::<GeneratedCalls>(&files.repository(module));
+
+        let calling_texts = calls.0.iter().filter(|text| mentions_directory(text, module)).cloned();
+        let added_files = index.units_running(module).flat_map(|unit| unit.generated(files));
+        calling_texts.chain(added_files.map(|file| Arc::clone(&file.text))).collect()
     }
 
     fn values_of(

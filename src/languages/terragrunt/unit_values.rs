@@ -72,7 +72,7 @@ fn check_inputs_apply(
     let copy = UnitFiles::of(unit, files);
     let may_change_module = unit.unknown_files.is_some()
         || copy.changes_definitions()
-        || copy.generated_files().any(|file| affects_variables(file, files));
+        || copy.generated_files().any(|file| affects_variables(&file, files));
     if may_change_module {
         return Err(UnknownUnitInputs::AddedFiles);
     }

@@ -130,8 +130,8 @@ impl UnitAdditions {
         for deployment in deployments {
             let copy = UnitFiles { unit: deployment, module: &module.directory, files };
             for generated in copy.generated_in_module() {
-                if seen_texts.insert(&generated.text) {
-                    added_files.push(ModuleFile::generated(generated, files));
+                if seen_texts.insert(Arc::clone(&generated.text)) {
+                    added_files.push(ModuleFile::generated(&generated, files));
                 }
             }
 

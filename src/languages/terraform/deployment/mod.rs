@@ -38,15 +38,11 @@ pub(crate) struct Deployment {
     pub(crate) configs: Vec<PathBuf>,
     /// The directories of the local modules that the unit runs. There are several if `source` has a condition.
     pub(crate) modules: Vec<PathBuf>,
-    /// The Terraform files that the `generate` blocks of the unit write.
-    pub(crate) generated: Vec<GeneratedSource>,
     /// The blocks that write or remove any file.
     pub(crate) generators: Vec<FileGenerator>,
-    /// The first reason why the unit may add files that are not in `generated`.
+    /// The first reason why the unit may add files that none of the `generators` accounts for.
     pub(crate) unknown_files: Option<UnknownUnitFiles>,
     pub(crate) copy: CopySettings,
-    /// The files whose text the unit reads, as with `file("provider.tf")`.
-    pub(crate) templates: Vec<PathBuf>,
 }
 
 impl Deployment {
@@ -69,6 +65,22 @@ impl Deployment {
     pub(crate) const fn is_unit(&self) -> bool {
         !self.configs.is_empty()
     }
+
+    /// Returns the Terraform files that the `generate` blocks of the unit write. The first call renders them.
+    pub(crate) fn generated(&self, files: Files<'_>) -> Vec<Arc<GeneratedSource>> {
+        orchestrator(files).generated_by(self, files).sources.clone()
+    }
+}
+
+/// The result of rendering the `contents` of a unit's `generate` blocks.
+#[derive(Default, PartialEq)]
+pub(crate) struct GeneratedFiles {
+    /// The Terraform files, once for each possible path and text.
+    pub(crate) sources: Vec<Arc<GeneratedSource>>,
+    /// The file and the header of each block whose contents come from `sensitive`.
+    pub(crate) sensitive_blocks: Vec<(PathBuf, Span)>,
+    /// The files whose text the contents read.
+    pub(crate) templates: Vec<PathBuf>,
 }
 
 /// What a unit says about the files that are copied.
@@ -119,7 +131,7 @@ pub(crate) enum GeneratorFlaw {
     SignedJson,
     /// The `comment_prefix` does not start a comment in a Terraform file.
     WrongCommentPrefix,
-    /// The `path` or the `contents` come from `sensitive`.
+    /// The `path` comes from `sensitive`. For the `contents`, see [`GeneratedFiles::sensitive_blocks`].
     SensitiveSetting,
 }
 
@@ -214,6 +226,12 @@ pub(crate) struct UnitModule {
 pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
+
+    /// Returns the contents of the files that a deployment generates.
+    fn generated_by(&self, deployment: &Deployment, files: Files<'_>) -> Arc<GeneratedFiles>;
+
+    /// Returns the files whose text a deployment reads, as with `file("provider.tf")`.
+    fn templates_of(&self, deployment: &Deployment, files: Files<'_>) -> Vec<PathBuf>;
 
     /// Returns the copy of the remote module that the unit in a directory runs, if there is one.
     fn remote_module_of(&self, directory: &Path, files: Files<'_>) -> Option<UnitModule>;

@@ -121,7 +121,7 @@ impl RootRun {
         let requiring_files = copy.generated_in_module().filter(|file| {
             file.text.contains("provider") || file.text.contains("required_version")
         });
-        added_files.extend(requiring_files.map(|file| ModuleFile::generated(file, files)));
+        added_files.extend(requiring_files.map(|file| ModuleFile::generated(&file, files)));
 
         // A unit whose source is not known may run another module, so it replaces nothing here.
         let is_certain = deployment.modules.contains(&root.directory);

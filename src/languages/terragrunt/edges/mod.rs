@@ -8,7 +8,7 @@ use super::arguments::value_sources;
 use super::model::evaluation::{UNKNOWN, UnitEvaluator};
 use super::model::reads::UnitReads;
 use super::model::stacks::{StackExpansion, StackIndex};
-use super::model::unit::{SourcePath, UnitDependencies, UnitPlace};
+use super::model::unit::{SourcePath, UnitDependencies, UnitPlace, templates_of};
 use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, parent};
 use crate::languages::interface::{EdgeReason, UnitEdge};
@@ -112,9 +112,9 @@ fn paths_of_unit(unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
         .configs
         .iter()
         .chain(&unit.modules)
-        .chain(&unit.templates)
         .chain(unit.stack_files())
-        .cloned();
+        .cloned()
+        .chain(templates_of(unit, files));
     let mapped_module = unit.locate_module(files).ok().filter(|module| module.is_mapped);
     own_paths.chain(mapped_module.map(|module| module.directory)).collect()
 }

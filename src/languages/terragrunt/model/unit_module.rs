@@ -158,7 +158,7 @@ fn find_added_variables(module: &Module, files: Files<'_>) -> HashMap<String, Ad
 fn module_in_copy(source: &Module, copy: UnitFiles<'_>) -> Option<Module> {
     let candidates = copy.generated_in_module().filter(|file| may_affect_interface(file));
     let mut added_files: Vec<_> =
-        candidates.map(|file| ModuleFile::generated(file, copy.files)).collect();
+        candidates.map(|file| ModuleFile::generated(&file, copy.files)).collect();
     added_files.retain(|file| affects_interface(file));
     added_files.extend(copy.copied_files());
 

@@ -150,7 +150,9 @@ impl Project {
 
         for directory in requested {
             let deployment = orchestrator(files).deployment_in(directory, files);
-            paths.extend(deployment.generated.iter().map(|generated| generated.origin.clone()));
+            paths.extend(
+                deployment.generated(files).iter().map(|generated| generated.origin.clone()),
+            );
 
             let roots =
                 UnitEdge::all(EdgeReason::Runs, deployment.modules.iter().chain([directory]));

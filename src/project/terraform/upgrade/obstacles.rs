@@ -85,7 +85,7 @@ impl ObstacleSearch<'_> {
             }
         }
         self.check_providers_of_tests(&module);
-        for generated in &orchestrator(files).deployment_in(directory, files).generated {
+        for generated in &orchestrator(files).deployment_in(directory, files).generated(files) {
             self.check_generated_file(generated, directory);
         }
     }

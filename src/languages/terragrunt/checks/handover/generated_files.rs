@@ -6,11 +6,14 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::UncheckedValues;
 use crate::languages::terraform::deployment::unit_files::{CopiedEntry, UnitFiles, is_signed};
-use crate::languages::terraform::deployment::{FileGenerator, GeneratorAction, GeneratorFlaw};
+use crate::languages::terraform::deployment::{
+    FileGenerator, GeneratedFiles, GeneratorAction, GeneratorFlaw,
+};
 use crate::languages::terragrunt::model::evaluation::{ConfigFailure, UNKNOWN};
 use crate::messages::{duplicate_definition, invalid_template, missing_file};
 use crate::source::file_types::{Role, is_loaded_automatically};
 use crate::source::path::relative_path;
+use crate::span::Span;
 use crate::text::PathText;
 use std::path::{Path, PathBuf};
 
@@ -42,7 +45,14 @@ pub(super) fn check(copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
 }
 
 fn check_flaw(generator: &FileGenerator, copy: UnitFiles<'_>, mistakes: &mut HandoverMistakes) {
-    let help = match generator.flaw {
+    let generated = copy.files.get::<GeneratedFiles>(&copy.unit.directory);
+    let is_own = |(origin, header): &(PathBuf, Span)| {
+        *header == generator.header && *origin == generator.origin
+    };
+    let flaw =
+        generated.sensitive_blocks.iter().any(is_own).then_some(GeneratorFlaw::SensitiveSetting);
+
+    let help = match flaw.or(generator.flaw) {
         None => return,
         // That is a bug in Terragrunt, which another release may not have.
         Some(GeneratorFlaw::SensitiveSetting) => {

@@ -12,6 +12,7 @@ use crate::span::Span;
 use crate::syntax::document::Document;
 use std::cell::OnceCell;
 use std::path::Path;
+use std::sync::Arc;
 
 /// The configuration files in the copy of a unit.
 pub(super) struct UnitCode<'a> {
@@ -149,7 +150,8 @@ impl<'a> CodeFile<'a> {
             text: format!("terraform {{\n  backend \"{UNKNOWN_NAME}\" {{}}\n}}\n").into(),
         });
 
-        let sources = copy.unit.generated.iter().filter(|source| generator.writes(source));
+        let generated = copy.unit.generated(copy.files);
+        let sources = generated.iter().map(Arc::as_ref).filter(|source| generator.writes(source));
         let versions =
             sources.chain(&backend).map(|source| ModuleFile::generated(source, copy.files));
         Self { versions: versions.collect(), generator: Some(generator) }

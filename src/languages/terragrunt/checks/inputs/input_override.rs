@@ -54,6 +54,6 @@ fn may_be_in_automatic_file(name: &str, copy: UnitFiles<'_>) -> bool {
 
     copy.generated_in_module()
         .filter(|source| is_loaded_automatically(&source.name))
-        .map(|source| ModuleFile::generated(source, files))
+        .map(|source| ModuleFile::generated(&source, files))
         .any(|file| file.is_broken() || file.values.iter().any(|value| &*value.name.name == name))
 }

@@ -1,4 +1,4 @@
-//! Reads the files that a unit generates.
+//! Reads which files a unit generates, and how. Their contents are in [`super::generated_files`].
 //!
 //! ```hcl
 //! generate "provider" {
@@ -12,7 +12,7 @@ use crate::diagnostic::omission::UnknownUnitFiles;
 use crate::languages::terraform::deployment::{
     Deployment, FileGenerator, GeneratorAction, GeneratorFlaw,
 };
-use crate::languages::terraform::model::{GeneratedSource, UNKNOWN_NAME};
+use crate::languages::terraform::model::UNKNOWN_NAME;
 use crate::languages::terragrunt::model::evaluation::{
     PossibleTexts, UNKNOWN, UnitConfig, native_tree, texts_of_values, unknown_texts,
 };
@@ -24,46 +24,78 @@ use crate::syntax::parse::{keys, unwrapped};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
-/// Adds the generators of the configurations of one unit, starting with the one that takes precedence.
-pub(super) struct GeneratorReader<'d> {
-    pub(super) unit: &'d mut Deployment,
-    /// The labels of the blocks so far. A block replaces an included block with the same label.
-    pub(super) labels: HashSet<String>,
-}
+/// The top-level items of one of a unit's configurations.
+pub(super) type ConfigItems<'a> = (BodyItems<'a>, UnitConfig<'a>);
 
 /// Returns the possible values of a setting of a generator. There are none if it is not set.
-type Settings<'a> = &'a dyn Fn(&str) -> Vec<Type>;
+pub(super) type Settings<'a> = &'a dyn Fn(&str) -> Vec<Type>;
 
-impl GeneratorReader<'_> {
-    /// Adds the `generate` blocks among the top-level `items` of a configuration.
-    pub(super) fn add_blocks(&mut self, items: BodyItems<'_>, config: UnitConfig<'_>) {
+/// A `generate` block, or an entry of the attribute `generate`.
+pub(super) enum GenerateItem<'a> {
+    Known {
+        origin: &'a Path,
+        header: Span,
+        settings: Settings<'a>,
+    },
+    /// An entry with a computed key, which may generate any file.
+    Computed,
+}
+
+/// Visits the items that apply to a unit. Its `configs` are in the order of precedence.
+pub(super) fn visit_generate_items(
+    configs: &[ConfigItems<'_>],
+    mut visit: impl FnMut(GenerateItem<'_>),
+) {
+    // A block replaces an included block with the same label.
+    let mut labels = HashSet::default();
+
+    for &(items, config) in configs {
+        let origin = config.file;
         for block in items.blocks("generate", 1) {
-            let settings = |name: &str| match block.attribute(name).map(native_tree) {
+            let settings = &|name: &str| match block.attribute(name).map(native_tree) {
                 Some(Some(tree)) => config.alternatives(&tree, tree.expression()),
                 Some(None) => vec![Type::UNKNOWN],
                 None => Vec::new(),
             };
-            if block.label().is_none_or(|label| self.labels.insert(label.text.into_owned())) {
-                self.add(config.file, block.header(), &settings);
+            if block.label().is_none_or(|label| labels.insert(label.text.into_owned())) {
+                visit(GenerateItem::Known { origin, header: block.header(), settings });
             }
         }
 
         // generate = { provider = { path = …, contents = … } }
-        let Some(tree) = items.attribute("generate").and_then(native_tree) else { return };
+        let Some(tree) = items.attribute("generate").and_then(native_tree) else { continue };
         let object = unwrapped(tree.expression());
-
-        // An entry with a computed key is not read, and may generate any file.
         if !has_only_literal_keys(object) {
-            self.unit.unknown_files.get_or_insert(UnknownUnitFiles::ComputedGenerator);
+            visit(GenerateItem::Computed);
         }
         for key in keys(object) {
-            if self.labels.insert(key.name.to_owned()) {
+            if labels.insert(key.name.to_owned()) {
                 let objects = config.alternatives(&tree, key.value);
-                self.add(config.file, tree.span_in_file(key.span), &|name| {
-                    fields_of(&objects, name)
+                let settings = &|name: &str| fields_of(&objects, name);
+                visit(GenerateItem::Known {
+                    origin,
+                    header: tree.span_in_file(key.span),
+                    settings,
                 });
             }
         }
+    }
+}
+
+/// Adds generators to a unit.
+pub(super) struct GeneratorReader<'d> {
+    pub(super) unit: &'d mut Deployment,
+}
+
+impl GeneratorReader<'_> {
+    /// Adds the `generate` blocks in the `configs` of the unit.
+    pub(super) fn add_blocks(&mut self, configs: &[ConfigItems<'_>]) {
+        visit_generate_items(configs, |item| match item {
+            GenerateItem::Known { origin, header, settings } => self.add(origin, header, settings),
+            GenerateItem::Computed => {
+                self.unit.unknown_files.get_or_insert(UnknownUnitFiles::ComputedGenerator);
+            }
+        });
     }
 
     /// Adds the file that a `remote_state` block generates.
@@ -75,7 +107,9 @@ impl GeneratorReader<'_> {
         }
 
         let path = object[0].field("path").and_then(Type::as_str);
-        let action = action(&|name| fields_of(&object, name)).unwrap_or(GeneratorAction::Unknown);
+        let settings = &|name: &str| fields_of(&object, name);
+        let action =
+            action(flag(settings, "disable"), settings).unwrap_or(GeneratorAction::Unknown);
 
         self.unit.generators.push(FileGenerator {
             origin: config.file.to_owned(),
@@ -88,17 +122,15 @@ impl GeneratorReader<'_> {
         });
     }
 
-    /// Adds a file for each combination of a path and its contents. Only Terraform files keep their contents.
+    /// Adds a generator for each possible path.
     fn add(&mut self, origin: &Path, header: Span, settings: Settings<'_>) {
-        let Some(action) = action(settings) else { return };
-        let is_action_known =
-            action != GeneratorAction::Unknown && flag(settings, "disable").is_some();
+        let is_disabled = flag(settings, "disable");
+        let Some(action) = action(is_disabled, settings) else { return };
+        let is_action_known = action != GeneratorAction::Unknown && is_disabled.is_some();
 
-        let [paths, contents] = ["path", "contents"].map(settings);
-        let is_sensitive =
-            paths.iter().chain(&contents).any(|value| value.marks().intersects(Marks::SENSITIVE));
+        let paths = settings("path");
+        let is_sensitive = has_sensitive_value(&paths);
         let paths = required_texts(paths);
-        let contents = if action.removes() { Vec::new() } else { required_texts(contents) };
 
         for text in &paths {
             // With an unknown extension, it may be a Terraform file.
@@ -112,15 +144,6 @@ impl GeneratorReader<'_> {
             for rival in self.unit.generators.iter_mut().filter(|rival| rival.path == path) {
                 rival.is_certain = false;
                 is_certain = false;
-            }
-
-            if is_terraform_file(text) {
-                self.unit.generated.extend(contents.iter().map(|text| GeneratedSource {
-                    origin: origin.to_owned(),
-                    header,
-                    name: path.clone(),
-                    text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
-                }));
             }
 
             self.unit.generators.push(FileGenerator {
@@ -141,8 +164,8 @@ impl GeneratorReader<'_> {
 }
 
 /// Returns what a generator does or may do, or `None` if it certainly does nothing.
-fn action(settings: Settings<'_>) -> Option<GeneratorAction> {
-    if flag(settings, "disable") == Some(true) {
+fn action(is_disabled: Option<bool>, settings: Settings<'_>) -> Option<GeneratorAction> {
+    if is_disabled == Some(true) {
         return match only_value(&settings("if_disabled"))?.as_str()? {
             "remove" => Some(GeneratorAction::Remove),
             "remove_terragrunt" => Some(GeneratorAction::RemoveSigned),
@@ -192,7 +215,11 @@ fn fields_of(objects: &[Type], name: &str) -> Vec<Type> {
     objects.iter().filter_map(field).collect()
 }
 
-fn required_texts(values: Vec<Type>) -> PossibleTexts {
+pub(super) fn has_sensitive_value(values: &[Type]) -> bool {
+    values.iter().any(|value| value.marks().intersects(Marks::SENSITIVE))
+}
+
+pub(super) fn required_texts(values: Vec<Type>) -> PossibleTexts {
     if values.is_empty() { unknown_texts() } else { texts_of_values(values) }
 }
 
@@ -200,7 +227,7 @@ fn path_in_module(path: &str) -> PathBuf {
     path.trim_start_matches("./").into()
 }
 
-fn is_terraform_file(name: &str) -> bool {
+pub(super) fn is_terraform_file(name: &str) -> bool {
     let native_name = name.trim_end_matches(".json");
     [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
 }

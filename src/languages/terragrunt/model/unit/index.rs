@@ -4,8 +4,6 @@ use super::{TerragruntUnit, find_unit_file};
 use crate::db::{Derived, Files, parent};
 use crate::languages::terragrunt::model::placement::is_only_copied;
 use crate::languages::terragrunt::model::stacks::StackIndex;
-use crate::syntax::comments::without_comments;
-use crate::text::find_word;
 use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -21,10 +19,6 @@ pub(crate) struct UnitIndex {
     units_by_module: HashMap<PathBuf, Vec<Arc<TerragruntUnit>>>,
     /// The units with [`TerragruntUnit::possible_modules`].
     uncertain_units: Vec<Arc<TerragruntUnit>>,
-    /// The files whose text a unit reads.
-    pub(crate) templates: HashSet<PathBuf>,
-    /// The texts of the generated files that may call a module.
-    pub(crate) generated_calls: HashSet<Arc<str>>,
 }
 
 impl Derived for UnitIndex {
@@ -67,13 +61,6 @@ impl UnitIndex {
         if !unit.possible_modules.is_empty() {
             self.uncertain_units.push(Arc::clone(&unit));
         }
-
-        self.templates.extend(unit.templates.iter().cloned());
-        for file in &unit.generated {
-            if may_call_module(&file.text) {
-                self.generated_calls.insert(Arc::clone(&file.text));
-            }
-        }
         self.units.push(unit);
     }
 }
@@ -102,10 +89,4 @@ fn find_units(root: &Path, files: Files<'_>) -> Vec<Arc<TerragruntUnit>> {
     units
         .retain(|unit| unit.configs.first().is_some_and(|config| !included_files.contains(config)));
     units
-}
-
-/// Checks whether a generated file has the word `module` outside of its comments.
-fn may_call_module(text: &str) -> bool {
-    // The first search only saves the removal of the comments.
-    text.contains("module") && find_word(&without_comments(text), "module").is_some()
 }

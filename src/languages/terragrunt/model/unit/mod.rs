@@ -2,6 +2,7 @@
 //! and the Terraform module that it runs.
 
 mod dependencies;
+mod generated_files;
 mod generators;
 mod hooks;
 mod index;
@@ -12,6 +13,7 @@ mod reader;
 mod source;
 
 pub(crate) use dependencies::{MissingOutputs, UnitDependencies, UnitDependency};
+pub(crate) use generated_files::{GeneratedCalls, RepositoryTemplates, templates_of};
 pub(crate) use index::UnitIndex;
 pub(crate) use place::UnitPlace;
 pub(crate) use reader::COPY_OF_EVERY_UNIT;
@@ -57,6 +59,8 @@ pub(crate) struct TerragruntUnit {
     pub(crate) source_location: Option<(PathBuf, Span)>,
     /// The file with the `remote_state` that applies.
     pub(crate) remote_state_file: Option<PathBuf>,
+    /// The files whose text it reads outside of generated contents. [`templates_of`] has them all.
+    own_templates: Vec<PathBuf>,
     /// Whether its source depends on a condition.
     has_several_sources: bool,
     /// Its source, if Terragrunt downloads it. With a condition, the only other source is a local module.

@@ -23,7 +23,6 @@ use crate::languages::terragrunt::model::stacks::{find_stack_file, instance_at};
 use crate::semantic::types::Type;
 use crate::syntax::document::Node;
 use crate::version::MinorRelease;
-use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -64,7 +63,7 @@ impl UnitReader<'_> {
             let place = UnitPlace { directory, instance: instance.as_deref() };
             reader.read_configs(evaluator.config(&unit_file, place));
         }
-        reader.deployment.templates = evaluator.text_files();
+        reader.unit.own_templates = evaluator.text_files();
 
         TerragruntUnit { deployment: Arc::new(reader.deployment), ..reader.unit }
     }
@@ -97,11 +96,8 @@ impl UnitReader<'_> {
             );
         }
 
-        let mut generators =
-            GeneratorReader { unit: &mut self.deployment, labels: HashSet::default() };
-        for &(items, config) in &configs {
-            generators.add_blocks(items, config);
-        }
+        let mut generators = GeneratorReader { unit: &mut self.deployment };
+        generators.add_blocks(&configs);
         if let Some((block, config)) =
             configs.iter().find_map(|(items, config)| Some((items.find("remote_state")?, config)))
         {

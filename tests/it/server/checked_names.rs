@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::completion::labels;
 use super::types::ask;
-use indoc::indoc;
+use indoc::{formatdoc, indoc};
 
 const STACK: &str = indoc! {r#"
     unit "east" {
@@ -26,13 +26,17 @@ const MODULE: &str = indoc! {r#"
     output "host" { value = "db" }
 "#};
 
-const UNIT: &str = "terraform {;source = \"../../modules/db\";};";
+const UNIT: &str = indoc! {r#"
+    terraform {
+      source = "../../modules/db"
+    }
+"#};
 
 fn client() -> Client {
     Client::new(&[
         ("live/terragrunt.stack.hcl", STACK),
-        ("units/db/terragrunt.hcl", &UNIT.replace(';', "\n")),
-        ("plain/db/terragrunt.hcl", &UNIT.replace(';', "\n")),
+        ("units/db/terragrunt.hcl", UNIT),
+        ("plain/db/terragrunt.hcl", UNIT),
         ("modules/db/main.tf", MODULE),
         ("modules/db/tests/seed/main.tf", "output \"rows\" { value = 3 }\n"),
     ])
@@ -71,24 +75,61 @@ fn a_value_has_a_hover_and_a_definition() {
 #[test]
 fn the_keys_of_mocks_and_of_merged_inputs_are_offered() {
     let unit = "plain/app/terragrunt.hcl";
-    let dependency = "dependency \"db\" {;config_path = \"../db\";mock_outputs = {;";
-    assert_offers(unit, &format!("{dependency}|;}};}}"), &["host"]);
-    assert_offers(unit, &format!("{dependency}h|;}};}}"), &["host"]);
-    assert_offers(unit, &format!("{UNIT}inputs = merge(local.all, {{;size = 1;|;}})"), &["pin"]);
+    for key in ["|", "h|"] {
+        let dependency = formatdoc! {r#"
+            dependency "db" {{
+              config_path = "../db"
+              mock_outputs = {{
+                {key}
+              }}
+            }}
+        "#};
+        assert_offers(unit, &dependency, &["host"]);
+    }
+
+    let inputs = indoc! {"
+        inputs = merge(local.all, {
+          size = 1
+          |
+        })
+    "};
+    assert_offers(unit, &format!("{UNIT}{inputs}"), &["pin"]);
 }
 
 #[test]
 fn a_test_gets_the_names_of_the_module_that_it_runs() {
     let test = "modules/db/tests/db.tftest.hcl";
-    let seed = "run \"seed\" {;module {;source = \"./tests/seed\";};";
-    let in_run =
-        |value: &str| format!("{seed}}};run \"db\" {{;assert {{;condition = {value};}};}}");
+    let in_run = |value: &str| {
+        formatdoc! {r#"
+            run "seed" {{
+              module {{
+                source = "./tests/seed"
+              }}
+            }}
+            run "db" {{
+              assert {{
+                condition = {value}
+              }}
+            }}
+        "#}
+    };
 
     assert_offers(test, &in_run("output.|"), &["host"]);
     assert_offers(test, &in_run("run.|"), &["seed"]);
     assert_offers(test, &in_run("run.seed.|"), &["rows"]);
     assert_offers(test, &in_run("terraform_data.|"), &["db"]);
-    assert_offers(test, &format!("{seed}assert {{;condition = output.|;}};}}"), &["rows"]);
+
+    let in_seed = indoc! {r#"
+        run "seed" {
+          module {
+            source = "./tests/seed"
+          }
+          assert {
+            condition = output.|
+          }
+        }
+    "#};
+    assert_offers(test, in_seed, &["rows"]);
 
     for (value, expected) in
         [("terraform_data.db.|", "input"), ("|", "terraform_data.db"), ("|", "output")]
@@ -100,6 +141,15 @@ fn a_test_gets_the_names_of_the_module_that_it_runs() {
 
 #[test]
 fn a_requirement_gets_its_keys() {
-    let text = "terraform {;required_providers {;aws = {;source = \"hashicorp/aws\";|;};};}";
+    let text = indoc! {r#"
+        terraform {
+          required_providers {
+            aws = {
+              source = "hashicorp/aws"
+              |
+            }
+          }
+        }
+    "#};
     assert_offers("versions.tf", text, &["version", "configuration_aliases"]);
 }

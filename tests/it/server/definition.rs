@@ -1,8 +1,8 @@
 //! Go to definition from every part of a reference, and into the copies of remote modules.
 
 use super::client::Client;
-use super::types::ask;
-use indoc::indoc;
+use super::types::{ask, in_locals};
+use indoc::{formatdoc, indoc};
 
 const MAIN: &str = r#"provider "aws" {
   alias = "west"
@@ -93,7 +93,7 @@ fn every_part_of_a_reference_leads_to_its_definition() {
         ("var.settings ? path.mod|ule : 1", ""),
         ("upper(var.settings).si|ze", ""),
     ] {
-        let text = format!("locals {{;a = {value};}}");
+        let text = in_locals(&format!("a = {value}"));
         assert_eq!(targets(&mut client, "a.tf", &text), expected, "{value}");
     }
 }
@@ -103,17 +103,74 @@ fn providers_instances_and_the_parts_of_calls_have_definitions() {
     let mut client = client();
     let installed = ".terraform/modules/installed/main.tf:1";
     for (text, expected) in [
-        ("resource \"aws_vpc\" \"a\" {;provider = aws.we|st;}", "main.tf:2"),
-        ("resource \"aws_vpc\" \"a\" {;provider = a|ws.west;}", "main.tf:2"),
         (
-            "module \"a\" {;source = \"./modules/app\";providers = { aws = aws.we|st };}",
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  provider = aws.we|st
+                }
+            "#},
             "main.tf:2",
         ),
-        ("resource \"aws_vpc\" \"a\" {;for_each = {};tags = each.value.ta|gs;}", "a.tf:2"),
-        ("module \"other\" {;source = \"example/inst|alled/aws\";}", installed),
-        ("module \"other\" {;source = \"example/installed/aws\";na|me = 1;}", installed),
-        ("module \"a\" {;source = \"example/map|ped/aws\";}", "modules/app/main.tf:1"),
-        ("module \"a\" {;source = \"example/mapped/aws\";na|me = 1;}", "modules/app/main.tf:1"),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  provider = a|ws.west
+                }
+            "#},
+            "main.tf:2",
+        ),
+        (
+            indoc! {r#"
+                module "a" {
+                  source = "./modules/app"
+                  providers = { aws = aws.we|st }
+                }
+            "#},
+            "main.tf:2",
+        ),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  for_each = {}
+                  tags = each.value.ta|gs
+                }
+            "#},
+            "a.tf:2",
+        ),
+        (
+            indoc! {r#"
+                module "other" {
+                  source = "example/inst|alled/aws"
+                }
+            "#},
+            installed,
+        ),
+        (
+            indoc! {r#"
+                module "other" {
+                  source = "example/installed/aws"
+                  na|me = 1
+                }
+            "#},
+            installed,
+        ),
+        (
+            indoc! {r#"
+                module "a" {
+                  source = "example/map|ped/aws"
+                }
+            "#},
+            "modules/app/main.tf:1",
+        ),
+        (
+            indoc! {r#"
+                module "a" {
+                  source = "example/mapped/aws"
+                  na|me = 1
+                }
+            "#},
+            "modules/app/main.tf:1",
+        ),
     ] {
         assert_eq!(targets(&mut client, "a.tf", text), expected, "{text}");
     }
@@ -122,8 +179,16 @@ fn providers_instances_and_the_parts_of_calls_have_definitions() {
 #[test]
 fn a_unit_leads_into_its_remote_module() {
     let mut client = client();
-    let source = "terraform {;source = \"tfr:///example/mapped/aws\";};";
-    let dependency = "dependency \"db\" {;config_path = \"../db\";};";
+    let source = indoc! {r#"
+        terraform {
+          source = "tfr:///example/mapped/aws"
+        }
+    "#};
+    let dependency = indoc! {r#"
+        dependency "db" {
+          config_path = "../db"
+        }
+    "#};
     for (text, expected) in [
         (source.replace("mapped", "map|ped"), "modules/app/main.tf:1"),
         (format!("{source}inputs = {{ na|me = 1 }}"), "modules/app/main.tf:1"),
@@ -163,7 +228,12 @@ fn a_copy_is_not_renamed() {
 fn an_open_copy_has_definitions_but_no_diagnostics_and_no_edits() {
     let mut client = client();
     let name = ".terraform/modules/installed/main.tf";
-    let text = "variable \"name\" {};locals {;a = \"${var.na|me}\";}";
+    let text = indoc! {r#"
+        variable "name" {}
+        locals {
+          a = "${var.na|me}"
+        }
+    "#};
     assert_eq!(targets(&mut client, name, text), format!("{name}:1"));
 
     assert_eq!(client.lints(name), [""; 0]);
@@ -186,8 +256,20 @@ fn an_iterator_leads_to_its_dynamic_block() {
         ("[for rule in [] : ru|le]", "a.tf:7"),
         ("var.settings.ru|le", "main.tf:4"),
     ] {
-        let blocks = "resource \"a_b\" \"c\" {;dynamic \"rule\" {;content {;dynamic \"match\" {;iterator = inner;content {";
-        let text = format!("{blocks};a = {value};}};}};}};}};}}");
+        let text = formatdoc! {r#"
+            resource "a_b" "c" {{
+              dynamic "rule" {{
+                content {{
+                  dynamic "match" {{
+                    iterator = inner
+                    content {{
+                      a = {value}
+                    }}
+                  }}
+                }}
+              }}
+            }}
+        "#};
         assert_eq!(targets(&mut client, "a.tf", &text), expected, "{value}");
     }
 }
@@ -208,28 +290,66 @@ fn a_path_leads_to_its_file() {
 
     let unit = "live/web/terragrunt.hcl";
     for (name, text, expected) in [
-        ("app/main.tf", "locals {;a = file(\"${path.module}/mo|td.txt\");}", "app/motd.txt:1"),
-        ("app/main.tf", "locals {;a = templatefile(\"mo|td.txt\", {});}", "motd.txt:1"),
-        ("app/main.tf", "locals {;a = templatefile(\"motd.txt\", { b = \"|\" });}", ""),
-        ("app/main.tf", "locals {;a = file(\"abs|ent.txt\");}", ""),
         (
             "app/main.tf",
-            "locals {;b = path.module;a = file(\"${local.b}/mo|td.txt\");}",
+            in_locals(r#"a = file("${path.module}/mo|td.txt")"#).as_str(),
+            "app/motd.txt:1",
+        ),
+        ("app/main.tf", &in_locals(r#"a = templatefile("mo|td.txt", {})"#), "motd.txt:1"),
+        ("app/main.tf", &in_locals(r#"a = templatefile("motd.txt", { b = "|" })"#), ""),
+        ("app/main.tf", &in_locals(r#"a = file("abs|ent.txt")"#), ""),
+        (
+            "app/main.tf",
+            indoc! {r#"
+                locals {
+                  b = path.module
+                  a = file("${local.b}/mo|td.txt")
+                }
+            "#},
             "app/motd.txt:1",
         ),
         (
             "app/main.tf",
-            "locals {;b = path.module;a = file(\"${lo|cal.b}/motd.txt\");}",
+            indoc! {r#"
+                locals {
+                  b = path.module
+                  a = file("${lo|cal.b}/motd.txt")
+                }
+            "#},
             "app/main.tf:2",
         ),
-        ("a.pkr.hcl", "locals {;a = file(\"${path.root}/mo|td.txt\");}", "motd.txt:1"),
-        (unit, "dependency \"db\" {;config_path = \"../d|b\";}", "live/db/terragrunt.hcl:1"),
-        (unit, "dependencies {;paths = [\"../a\", \"../d|b\"];}", "live/db/terragrunt.hcl:1"),
+        ("a.pkr.hcl", &in_locals(r#"a = file("${path.root}/mo|td.txt")"#), "motd.txt:1"),
+        (
+            unit,
+            indoc! {r#"
+                dependency "db" {
+                  config_path = "../d|b"
+                }
+            "#},
+            "live/db/terragrunt.hcl:1",
+        ),
+        (
+            unit,
+            indoc! {r#"
+                dependencies {
+                  paths = ["../a", "../d|b"]
+                }
+            "#},
+            "live/db/terragrunt.hcl:1",
+        ),
         (unit, "inputs = { a = file(\"${get_repo_root()}/mo|td.txt\") }", "motd.txt:1"),
-        (unit, "include \"root\" {;path = find_in_parent_folders(\"ro|ot.hcl\");}", "root.hcl:1"),
+        (
+            unit,
+            indoc! {r#"
+                include "root" {
+                  path = find_in_parent_folders("ro|ot.hcl")
+                }
+            "#},
+            "root.hcl:1",
+        ),
         (
             "root.hcl",
-            "locals {;a = read_terragrunt_config(find_in_parent_folders(\"e|nv.hcl\"));}",
+            &in_locals(r#"a = read_terragrunt_config(find_in_parent_folders("e|nv.hcl"))"#),
             "live/env.hcl:1 test/env.hcl:1",
         ),
     ] {

@@ -1,9 +1,9 @@
 //! Completion, hover and quick fixes from the schemas of providers.
 
 use super::client::Client;
-use super::types::ask;
+use super::types::{ask, in_locals};
 use crate::helpers::program::TestDir;
-use indoc::indoc;
+use indoc::{formatdoc, indoc};
 use serde_json::json;
 
 fn client() -> Client {
@@ -19,37 +19,132 @@ fn client() -> Client {
     Client::new(&[("main.tf", main)])
 }
 
-#[test]
-fn types_arguments_blocks_and_attributes_are_completed() {
+/// Checks that the completions for each text have the first label, but not the second.
+fn assert_completions(examples: &[(&str, &str, &str)]) {
     let mut client = client();
-    for (text, offered, hidden) in [
-        ("resource \"|\" \"a\" {}", "aws_vpc", "aws_region"),
-        ("data \"google_|", "google_project", "aws_eip_association"),
-        ("resource \"aws_vpc\" \"a\" {;|;}", "cidr_block", "arn"),
-        ("resource \"aws_vpc\" \"a\" {;tags = {};ci|;}", "cidr_block", "tags"),
-        ("resource \"aws_vpc\" \"a\" {;provider = other;|;}", "count", "tags"),
-        ("provider \"aws\" {;assume_role {;|;};}", "role_arn", "region"),
-        ("data \"aws_vpc\" \"a\" {;dynamic \"|\" {};}", "filter", "tags"),
-        ("data \"aws_vpc\" \"a\" {;dynamic \"filter\" {;content {;|;};};}", "values", "tags"),
-        ("resource \"aws_vpc\" \"a\" {;lifecycle {;ignore_changes = [|];};}", "tags", "arn"),
-        ("locals {;a = aws_vpc.all[0].|;}", "arn", "count"),
-        ("locals {;a = random_id.a.|;}", "hex", "arn"),
-        ("resource \"aws_lb\" \"a\" {;load_balancer_type = |;}", "\"network\"", "\"ipv4\""),
-        (
-            "data \"aws_iam_policy_document\" \"a\" {;statement {;actions = [\"s3:|\"];};}",
-            "GetObject",
-            "SendMessage",
-        ),
-        (
-            "resource \"aws_iam_policy\" \"a\" {;policy = jsonencode({ Action = \"sq|\" });}",
-            "sqs:",
-            "SendMessage",
-        ),
-    ] {
+    for &(text, offered, hidden) in examples {
         let found = ask(&mut client, "completion", "a.tf", text);
         let has = |label| found.as_array().unwrap().iter().any(|item| item["label"] == label);
         assert!(has(offered) && !has(hidden), "{text}");
     }
+}
+
+#[test]
+fn types_arguments_blocks_and_attributes_are_completed() {
+    assert_completions(&[
+        ("resource \"|\" \"a\" {}", "aws_vpc", "aws_region"),
+        ("data \"google_|", "google_project", "aws_eip_association"),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  |
+                }
+            "#},
+            "cidr_block",
+            "arn",
+        ),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  tags = {}
+                  ci|
+                }
+            "#},
+            "cidr_block",
+            "tags",
+        ),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  provider = other
+                  |
+                }
+            "#},
+            "count",
+            "tags",
+        ),
+        (
+            indoc! {r#"
+                provider "aws" {
+                  assume_role {
+                    |
+                  }
+                }
+            "#},
+            "role_arn",
+            "region",
+        ),
+        (
+            indoc! {r#"
+                data "aws_vpc" "a" {
+                  dynamic "|" {}
+                }
+            "#},
+            "filter",
+            "tags",
+        ),
+        (
+            indoc! {r#"
+                data "aws_vpc" "a" {
+                  dynamic "filter" {
+                    content {
+                      |
+                    }
+                  }
+                }
+            "#},
+            "values",
+            "tags",
+        ),
+        (
+            indoc! {r#"
+                resource "aws_vpc" "a" {
+                  lifecycle {
+                    ignore_changes = [|]
+                  }
+                }
+            "#},
+            "tags",
+            "arn",
+        ),
+        (&in_locals("a = aws_vpc.all[0].|"), "arn", "count"),
+        (&in_locals("a = random_id.a.|"), "hex", "arn"),
+    ]);
+}
+
+#[test]
+fn allowed_values_and_iam_actions_are_completed() {
+    assert_completions(&[
+        (
+            indoc! {r#"
+                resource "aws_lb" "a" {
+                  load_balancer_type = |
+                }
+            "#},
+            "\"network\"",
+            "\"ipv4\"",
+        ),
+        (
+            indoc! {r#"
+                data "aws_iam_policy_document" "a" {
+                  statement {
+                    actions = ["s3:|"]
+                  }
+                }
+            "#},
+            "GetObject",
+            "SendMessage",
+        ),
+        (
+            indoc! {r#"
+                resource "aws_iam_policy" "a" {
+                  policy = jsonencode({ Action = "sq|" })
+                }
+            "#},
+            "sqs:",
+            "SendMessage",
+        ),
+    ]);
 }
 
 #[test]
@@ -58,12 +153,30 @@ fn hover_shows_types_flags_and_links() {
     for (text, expected) in [
         ("data \"aws_v|pc\" \"a\" {}", &["hashicorp/aws/6.46.0/docs/data-sources/vpc)"][..]),
         (
-            "resource \"aws_s3_bucket\" \"a\" {;a|cl = 1;}",
+            indoc! {r#"
+                resource "aws_s3_bucket" "a" {
+                  a|cl = 1
+                }
+            "#},
             &["acl: string", "Deprecated: use `aws_s3_bucket_acl`", "/resources/s3_bucket)"],
         ),
-        ("resource \"aws_iam_user\" \"a\" {;na|me = 1;}", &["name: string (required)"]),
-        ("resource \"aws_sqs_queue\" \"a\" {;delay_se|conds = 1;}", &["Value: ", "900"]),
-        ("locals {;a = aws_vpc.all[0].a|rn;}", &["string", "Read-only", "/resources/vpc)"]),
+        (
+            indoc! {r#"
+                resource "aws_iam_user" "a" {
+                  na|me = 1
+                }
+            "#},
+            &["name: string (required)"],
+        ),
+        (
+            indoc! {r#"
+                resource "aws_sqs_queue" "a" {
+                  delay_se|conds = 1
+                }
+            "#},
+            &["Value: ", "900"],
+        ),
+        (&in_locals("a = aws_vpc.all[0].a|rn"), &["string", "Read-only", "/resources/vpc)"]),
     ] {
         let found = ask(&mut client, "hover", "a.tf", text).to_string();
         assert!(expected.iter().all(|part| found.contains(part)), "{text}: {found}");
@@ -145,16 +258,57 @@ fn hover_shows_the_descriptions_of_a_saved_schema() {
     let mut client = Client::start(dir, &json!({}), &json!({}));
     for (text, expected) in [
         ("resource \"shop_sh|elf\" \"a\" {}", "A place for goods."),
-        ("resource \"shop_shelf\" \"a\" {;ti|tle = 1;}", "The sign above it."),
-        ("resource \"shop_shelf\" \"a\" {;li|ght {};}", "A lamp."),
         (
-            "resource \"shop_shelf\" \"a\" {};locals {;a = shop_shelf.a.light.ti|tle;}",
+            indoc! {r#"
+                resource "shop_shelf" "a" {
+                  ti|tle = 1
+                }
+            "#},
+            "The sign above it.",
+        ),
+        (
+            indoc! {r#"
+                resource "shop_shelf" "a" {
+                  li|ght {}
+                }
+            "#},
+            "A lamp.",
+        ),
+        (
+            indoc! {r#"
+                resource "shop_shelf" "a" {}
+                locals {
+                  a = shop_shelf.a.light.ti|tle
+                }
+            "#},
             "The sign above it.",
         ),
         ("resource \"mall_st|ore\" \"a\" {}", "no schema for `hashicorp/mall`"),
-        ("resource \"mall_store\" \"a\" {;ti|tle = 1;}", "rf providers --save"),
-        ("resource \"mall_store\" \"a\" {;ti|tle = upper(\"a\");}", "rf providers --save"),
-        ("resource \"mall_store\" \"a\" {};locals {;a = mall_store.a.i|d;}", "rf providers --save"),
+        (
+            indoc! {r#"
+                resource "mall_store" "a" {
+                  ti|tle = 1
+                }
+            "#},
+            "rf providers --save",
+        ),
+        (
+            indoc! {r#"
+                resource "mall_store" "a" {
+                  ti|tle = upper("a")
+                }
+            "#},
+            "rf providers --save",
+        ),
+        (
+            indoc! {r#"
+                resource "mall_store" "a" {}
+                locals {
+                  a = mall_store.a.i|d
+                }
+            "#},
+            "rf providers --save",
+        ),
     ] {
         let hover = ask(&mut client, "hover", "a.tf", text).to_string();
         assert!(hover.contains(expected), "{text}: {hover}");
@@ -170,8 +324,15 @@ fn a_client_without_markdown_gets_plain_text() {
     }});
     let mut client = Client::with(&[], &capabilities, &json!({}));
 
-    let hover = ask(&mut client, "hover", "a.tf", "resource \"aws_iam_user\" \"a\" {;na|me = 1;}");
-    let items = ask(&mut client, "completion", "a.tf", "resource \"aws_iam_user\" \"a\" {;|;}");
+    let user = |body: &str| {
+        formatdoc! {r#"
+            resource "aws_iam_user" "a" {{
+              {body}
+            }}
+        "#}
+    };
+    let hover = ask(&mut client, "hover", "a.tf", &user("na|me = 1"));
+    let items = ask(&mut client, "completion", "a.tf", &user("|"));
     for docs in [&hover["contents"], &items[0]["documentation"]] {
         let text = docs["value"].as_str().unwrap();
         assert_eq!(docs["kind"], "plaintext");
@@ -191,11 +352,17 @@ fn a_saved_copy_of_a_built_in_release_adds_its_descriptions() {
     dir.pipe(&["providers", "--save", "-"], export.to_string()).status(0);
     let mut client = Client::start(dir, &json!({}), &json!({}));
 
-    let hover =
-        ask(&mut client, "hover", "a.tf", "resource \"aws_vpc\" \"a\" {;cidr_|block = \"\";}");
+    let vpc = |body: &str| {
+        formatdoc! {r#"
+            resource "aws_vpc" "a" {{
+              {body}
+            }}
+        "#}
+    };
+    let hover = ask(&mut client, "hover", "a.tf", &vpc(r#"cidr_|block = """#));
     assert_eq!(hover.to_string().matches("The range.").count(), 1, "{hover}");
 
-    let found = ask(&mut client, "completion", "a.tf", "resource \"aws_vpc\" \"a\" {;|;}");
+    let found = ask(&mut client, "completion", "a.tf", &vpc("|"));
     let item =
         |label| found.as_array().unwrap().iter().find(|item| item["label"] == label).unwrap();
     assert!(item("cidr_block")["documentation"].to_string().contains("The range."), "{found}");

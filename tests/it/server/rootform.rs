@@ -2,6 +2,7 @@
 
 use super::client::Client;
 use super::types::ask;
+use indoc::{formatdoc, indoc};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -185,8 +186,14 @@ rule "crane" {
 fn ask_in_policy(request: &str, assertion: &str) -> Value {
     let mut client = client();
     client.open("harbor/linked.rf.hcl", LINKED_RULES);
-    let policy =
-        format!("policy \"p\" {{;target {{;rules = [harbor.rule.pier];}};assert = {assertion};}}");
+    let policy = formatdoc! {r#"
+        policy "p" {{
+          target {{
+            rules = [harbor.rule.pier]
+          }}
+          assert = {assertion}
+        }}
+    "#};
     ask(&mut client, request, "house/linked.rf.hcl", &policy)
 }
 
@@ -204,22 +211,29 @@ fn a_query_first_offers_what_the_target_links_to() {
 
 #[test]
 fn to_first_offers_the_targets_that_fit_via() {
-    for (fields, fitting) in [
-        ("to = |;via = source.instance_ids[0]", &["rule.crane"][..]),
-        ("via = source.network[0].instance_id;to = rule.|", &["rule.crane"]),
+    for ([first_line, second_line], fitting) in [
+        (["to = |", "via = source.instance_ids[0]"], &["rule.crane"][..]),
+        (["via = source.network[0].instance_id", "to = rule.|"], &["rule.crane"]),
         (
-            "to = |;via = source.subnet_id",
+            ["to = |", "via = source.subnet_id"],
             &["concept.dock", "rf.concept.subnet", "rule.dock", "rule.pier"],
         ),
     ] {
         let mut client = client();
         client.open("harbor/linked.rf.hcl", LINKED_RULES);
-        let rule = format!("rule \"r\" {{;contribution {{;{fields};}};}}");
+        let rule = formatdoc! {r#"
+            rule "r" {{
+              contribution {{
+                {first_line}
+                {second_line}
+              }}
+            }}
+        "#};
         let found = ask(&mut client, "completion", "harbor/new.rf.hcl", &rule);
 
         let first: BTreeSet<_> =
             (0..fitting.len()).map(|index| found[index]["label"].as_str().unwrap()).collect();
-        assert_eq!(first, fitting.iter().copied().collect(), "{fields}");
+        assert_eq!(first, fitting.iter().copied().collect(), "{rule}");
     }
 }
 
@@ -265,7 +279,14 @@ fn hover_marks_the_rules_of_a_target_that_cannot_answer() {
         }
     }
 
-    let policy = "policy \"p\" {;tar|get {;rules = [aws.rule.subnet, aws.rule.vpc];};assert = exists(contexts(rf.context.network));}";
+    let policy = indoc! {r#"
+        policy "p" {
+          tar|get {
+            rules = [aws.rule.subnet, aws.rule.vpc]
+          }
+          assert = exists(contexts(rf.context.network))
+        }
+    "#};
     let found = ask(&mut client, "hover", "house/listed.rf.hcl", policy);
     let text = found["contents"]["value"].as_str().unwrap();
     let expected = "- `aws.rule.subnet`\n- `aws.rule.vpc` (can't answer the assertion)";
@@ -332,7 +353,11 @@ fn completing_a_link_inserts_its_required_attributes() {
         item["textEdit"]["newText"].as_str().unwrap().to_owned()
     };
 
-    let in_rule = "rule \"dock\" {;|;}";
+    let in_rule = indoc! {r#"
+        rule "dock" {
+          |
+        }
+    "#};
     let expected = r#"contribution {
   to       = ${1:concept.name}
   via      = ${2:source.name}
@@ -354,10 +379,40 @@ fn the_label_of_a_link_is_completed_from_the_definitions() {
     let mut client = client();
     client.open("harbor/names.rf.hcl", "context \"berth\" {\n}\n\nrelation \"feeds\" {\n}\n");
     for (text, expected) in [
-        ("rule \"a\" {;context \"b|\" {;};}", &["berth"][..]),
-        ("rule \"a\" {;relation \"|\";}", &["feeds"]),
-        ("relation \"lifts\" {;};rule \"a\" {;relation \"|;}", &["feeds", "lifts"]),
-        ("context \"|\" {;}", &[]),
+        (
+            indoc! {r#"
+                rule "a" {
+                  context "b|" {
+                  }
+                }
+            "#},
+            &["berth"][..],
+        ),
+        (
+            indoc! {r#"
+                rule "a" {
+                  relation "|"
+                }
+            "#},
+            &["feeds"],
+        ),
+        (
+            indoc! {r#"
+                relation "lifts" {
+                }
+                rule "a" {
+                  relation "|
+                }
+            "#},
+            &["feeds", "lifts"],
+        ),
+        (
+            indoc! {r#"
+                context "|" {
+                }
+            "#},
+            &[],
+        ),
     ] {
         let found = ask(&mut client, "completion", "harbor/new.rf.hcl", text);
         let labels: Vec<_> = found.as_array().unwrap().iter().map(|item| &item["label"]).collect();

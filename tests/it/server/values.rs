@@ -97,7 +97,11 @@ fn a_setting_selects_an_environment_even_if_it_equals_another() {
 
 #[test]
 fn hover_shows_the_values_of_an_argument() {
-    let text = "output \"a\" {;val|ue = upper(var.stage);}";
+    let text = indoc! {r#"
+        output "a" {
+          val|ue = upper(var.stage)
+        }
+    "#};
     let found = ask(&mut client(&Value::Null), "hover", "a.tf", text);
     let shown = found["contents"]["value"].as_str().unwrap();
     assert!(shown.contains("`\"DEV\"` for `dev.tfvars`"), "{shown}");
@@ -209,8 +213,31 @@ fn editor_is_asked_to_refresh_the_hints_after_a_change_in_another_file() {
 #[test]
 fn backticks_in_a_definition_do_not_end_its_code_block() {
     for (text, start) in [
-        ("locals {;usage = <<-T;  ```;  **a**;  T;b = local.us|age;}", "````hcl\nusage"),
-        ("variable \"usage\" {;default = <<T;`````;T;};locals {;b = var.us|age;}", "``````hcl\n"),
+        (
+            indoc! {"
+                locals {
+                  usage = <<-T
+                    ```
+                    **a**
+                  T
+                  b = local.us|age
+                }
+            "},
+            "````hcl\nusage",
+        ),
+        (
+            indoc! {r#"
+                variable "usage" {
+                  default = <<T
+                `````
+                T
+                }
+                locals {
+                  b = var.us|age
+                }
+            "#},
+            "``````hcl\n",
+        ),
     ] {
         let found = ask(&mut Client::new(&[]), "hover", "a.tf", text);
         let shown = found["contents"]["value"].as_str().unwrap();
@@ -221,7 +248,13 @@ fn backticks_in_a_definition_do_not_end_its_code_block() {
 #[test]
 fn backticks_in_a_value_or_a_path_do_not_end_its_inline_code() {
     let mut client = Client::new(&[("a`b.tfvars", "mark = \"``**x**\"\n")]);
-    let found = ask(&mut client, "hover", "a.tf", "variable \"mark\" {};locals {;b = var.ma|rk;}");
+    let text = indoc! {r#"
+        variable "mark" {}
+        locals {
+          b = var.ma|rk
+        }
+    "#};
+    let found = ask(&mut client, "hover", "a.tf", text);
     let shown = found["contents"]["value"].as_str().unwrap();
     assert!(shown.contains("- ```\"``**x**\"``` for ``a`b.tfvars``"), "{shown}");
 }

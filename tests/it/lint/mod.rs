@@ -6,7 +6,6 @@ mod baseline_subjects;
 mod command;
 mod custom;
 mod fix;
-mod follow_on_errors;
 mod forbid;
 mod hidden_parts;
 mod large_repositories;

@@ -249,3 +249,63 @@ fn the_presentation_of_a_dialect_is_checked_with_it() {
     dir.rf(&["lint", "-A", "suspicious", "--fix", "--unsafe-fixes"]).status(0);
     assert_eq!(dir.read("acme/presentation.json"), text.replace("nett", "net"));
 }
+
+#[test]
+fn unreadable_file_belongs_to_its_source_root() {
+    for file in [
+        "acme/vocabulary.rf.hcl",
+        "acme/net/rules.rf.hcl",
+        "acme/dialect.rf.hcl",
+        "base/pack.rf.hcl",
+    ] {
+        let dir = dir();
+        dir.write("rf-lint.toml", "[link]\ncomplete = true\n");
+        dir.write(file, b"\xff\xfe");
+
+        // Whatever the file defines is not reported as missing.
+        let unchecked = [format!("{file}:1:1: error[unchecked-file]")];
+        assert_eq!(found(&dir, &["."]), unchecked);
+        assert_eq!(found(&dir, &["acme", "base"]), unchecked);
+
+        let error = format!("error: cannot read `{file}`: invalid UTF-8");
+        dir.rf(&["lint", "-A", "suspicious", "acme", "base"])
+            .status(4)
+            .out("")
+            .err_contains(&[&error]);
+    }
+}
+
+#[test]
+fn reserved_dialect_name_on_standard_input_is_one_error() {
+    let text = indoc! {r#"
+        dialect "rf" {
+          version = "0.1.0"
+          provider "hashicorp/acme" {
+            version = ">= 1.0.0"
+          }
+        }
+        concept "c" {
+          description = "C."
+        }
+        rule "r" {
+          match { type = "t" }
+          endpoint { attributes = ["id"] }
+
+          identity {
+            attributes = ["id"]
+          }
+          as = rf.concept.c
+          relation {
+            as       = rf.relation.x
+            to       = rf.rule.r
+            via      = source.a
+            on_null  = "absent"
+            on_empty = "absent"
+          }
+        }
+    "#};
+    TestDir::new(&[]).pipe(&["lint", "--format", "concise", "-"], text).status(1).out(
+        "stdin.rf.hcl:1:9: error[reserved-owner] the dialect name `rf` is reserved for built-in \
+         definitions (DIALECT_RESERVED)\n",
+    );
+}

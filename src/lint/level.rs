@@ -1,7 +1,7 @@
 //! The level of each lint in a run. Settings are applied in order, so a later setting takes precedence.
 //!
 //! With `warnings = "deny"` and then `style = "warn"`, all lints that were warnings become errors, except for the
-//! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, always stay errors.
+//! lints of the group `style`. The lints with a *fixed level*, such as `syntax-error`, stay errors whatever the settings say.
 //!
 //! Denying many lints at once is meant to make a run stricter, so it never lowers one from forbid.
 

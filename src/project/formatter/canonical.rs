@@ -1,20 +1,20 @@
-//! Decides whether a file gets the canonical form. The first row that fits applies:
+//! Decides whether a file gets the canonical form. The first row that fits applies, and `--canonical` means `canonical = true`:
 //!
-//! | The file | Gets it | Stage |
+//! | The file | Gets it | Decided by |
 //! | --- | --- | --- |
-//! | Is marked as generated | No | 2 |
-//! | Is Rootform | Yes | 1 |
-//! | Has `canonical = false` | No | 1 |
-//! | Is a template that needs its quotes | No | 2 |
-//! | Has `canonical = true`, or the run has `--canonical` | Yes | 1 |
-//! | Is JSON, or belongs to Terraform, Terragrunt, Nomad, Packer, or another tool with a formatter, by its name or blocks | No | 1 |
-//! | Is unnamed standard input that looks like Bake | No | 1 |
-//! | Turns out to be read by Terragrunt, Packer, or a program for HCL 1 | No | 2 |
-//! | Is anything else: plain HCL, a schema, or Bake | Yes | 1 |
+//! | Is marked as generated | No | Stage 2 |
+//! | Is Rootform | Yes | Its [`Form`] |
+//! | Has `canonical = false` | No | Stage 1 |
+//! | Needs its quotes: a template, or a module for Terraform 0.11 | No | Stage 2 |
+//! | Has `canonical = true` | Yes | Stage 1 |
+//! | Is JSON, has the name of a file for Terraform, Terragrunt, Packer, or a similar tool, or is a Nomad job | No | Stage 1 |
+//! | Is unnamed standard input that looks like Bake | No | Stage 1 |
+//! | Turns out to be read by Terragrunt, Packer, or a program for HCL 1 | No | Stage 2 |
+//! | Is anything else: plain HCL, a schema, or Bake | Yes | Stage 1 |
 //!
-//! Stage 1, [`FileFormatter::type_for_canonical_form`], only looks at the settings and the file itself. Stage 2,
-//! [`FileFormatter::canonical_exemption`], may search the repository. It only runs for a file that the canonical form would
-//! change, which is why `rf fmt` is fast.
+//! With the default settings, stage 1 ([`FileFormatter::type_for_canonical_form`]) only looks at the file itself. Stage 2
+//! ([`FileFormatter::canonical_exemption`]) may search the repository, so `rf fmt` only runs it for a file that the canonical
+//! form would change. That's why it's fast.
 
 use super::file_formatter::{FileFormatter, style_of};
 use crate::config::{Config, FmtStyle};

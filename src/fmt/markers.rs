@@ -6,7 +6,7 @@ use super::document::TokenDocument;
 use super::gap::line_end;
 use crate::syntax::comments::{comment_text, looks_like_code, strip_delimiters};
 use crate::syntax::document::Document;
-use crate::syntax::tags::has_only_tags;
+use crate::syntax::tags::{has_only_tags, starts_with_statement};
 use foldhash::HashMap;
 use std::iter::zip;
 use std::ops::Range;
@@ -113,7 +113,7 @@ pub(super) fn is_paired_marker(doc: &TokenDocument, comment: usize) -> bool {
 /// Checks for a `comment` whose own position matters. A template engine reads its tags in comments too:
 ///
 /// ```hcl
-/// # {% if debug %}
+/// # {% if debug %} only in staging
 /// # DO NOT EDIT BELOW THIS LINE
 /// ```
 pub(super) fn is_lone_marker(doc: &TokenDocument, comment: usize) -> bool {
@@ -122,7 +122,9 @@ pub(super) fn is_lone_marker(doc: &TokenDocument, comment: usize) -> bool {
         let mut parts = content.as_bytes().windows(phrase.len());
         parts.any(|part| part.eq_ignore_ascii_case(phrase.as_bytes()))
     };
-    has_only_tags(content) || DIVIDING_PHRASES.iter().any(has_phrase)
+    has_only_tags(content)
+        || starts_with_statement(content)
+        || DIVIDING_PHRASES.iter().any(has_phrase)
 }
 
 /// Checks for a [lone marker](is_lone_marker) between the token `start` and an `item`, or at the end of its last line.

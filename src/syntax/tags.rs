@@ -79,6 +79,15 @@ pub(crate) fn has_only_tags(content: &str) -> bool {
     false
 }
 
+/// Checks whether the `content` of a comment starts with a tag that controls the lines after it, like `{% if debug %}`.
+pub(crate) fn starts_with_statement(content: &str) -> bool {
+    let content = content.trim_start();
+    let has_tag = braced_tag_length(content).is_some() || parse_tag(content).is_some();
+    has_tag
+        && !content.starts_with("<%=")
+        && ["{%", "%{", "<%"].iter().any(|it| content.starts_with(it))
+}
+
 /// Returns the length of the `%{…}` or `{{…}}` that `text` starts with, whatever is inside.
 fn braced_tag_length(text: &str) -> Option<usize> {
     if !text.starts_with("%{") && !text.starts_with("{{") {

@@ -94,11 +94,8 @@ fn is_listed_name(name: &str) -> bool {
         (rest, word) = split_last_word(stem);
     }
 
-    let is_suffix = |suffix: &&str| {
-        let mut letters = letters_from_end(stem);
-        ending(suffix) == ending(stem)
-            && letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
-    };
+    let is_suffix =
+        |suffix: &&str| ending(suffix) == ending(stem) && ends_with_letters(stem, suffix);
     SECRET_NAMES.contains(&stem)
         || SECRET_SUFFIXES.iter().any(is_suffix)
         || is_one_of(word, &SECRET_WORDS)
@@ -142,20 +139,28 @@ fn split_last_word(name: &str) -> (&str, &str) {
     (rest.trim_end_matches(['_', '-', '.']), &name[rest.len()..])
 }
 
-/// Checks whether the last two letters of `text` may be those of a secret's name. This quickly rules out most names.
+/// Checks whether `text` ends with a digit or a listed word, as a secret's name does. This quickly rules out most names.
 #[inline]
 pub(super) fn has_ending_of_secret(text: &str) -> bool {
-    static IS_ENDING: LazyLock<[bool; 32 * 32]> = LazyLock::new(|| {
+    /// The listed words by their last two letters. Most entries are empty.
+    static WORDS: LazyLock<[Vec<&str>; 32 * 32]> = LazyLock::new(|| {
         let lists =
             [&SECRET_NAMES[..], &SECRET_SUFFIXES, &SECRET_WORDS, &STAGES, &[WRITE_ONLY_SUFFIX]];
 
-        let mut is_ending = [false; 32 * 32];
-        for name in lists.into_iter().flatten() {
-            is_ending[ending(name)] = true;
+        let mut words = [const { Vec::new() }; 32 * 32];
+        for word in lists.into_iter().flatten() {
+            words[ending(word)].push(*word);
         }
-        is_ending
+        words
     });
-    IS_ENDING[ending(text)] || text.as_bytes().last().is_some_and(u8::is_ascii_digit)
+    WORDS[ending(text)].iter().any(|word| ends_with_letters(text, word))
+        || text.as_bytes().last().is_some_and(u8::is_ascii_digit)
+}
+
+/// Like [`str::ends_with`], but ignores case and the separators between words.
+fn ends_with_letters(text: &str, suffix: &str) -> bool {
+    let mut letters = letters_from_end(text);
+    letters_from_end(suffix).all(|letter| letters.next() == Some(letter))
 }
 
 /// Maps the last two letters to a number, ignoring their case.

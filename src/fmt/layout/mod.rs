@@ -189,14 +189,22 @@ fn count_graphemes(text: &str) -> u32 {
 /// Writes the tokens of `text` with `spaces` before them.
 fn write(text: &str, tokens: &[Token], spaces: &[u32], size: usize) -> String {
     let mut out = String::with_capacity(size);
-    let mut copied_end = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
+    let start = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
+    let (mut copied_end, mut gap_start) = (start, start);
+
+    // Most gaps are right already, so the text is copied in runs between the others.
     for (token, &count) in tokens.iter().zip(spaces) {
-        out.extend(std::iter::repeat_n(' ', count as usize));
-        out.push_str(token.text(text));
-        copied_end = token.span.end as usize;
+        let gap = &text.as_bytes()[gap_start..token.span.start as usize];
+        if gap.len() != count as usize || gap.iter().any(|byte| *byte != b' ') {
+            out.push_str(&text[copied_end..gap_start]);
+            out.extend(std::iter::repeat_n(' ', count as usize));
+            copied_end = token.span.start as usize;
+        }
+        gap_start = token.span.end as usize;
     }
 
-    out.extend(std::iter::repeat_n(' ', text.len() - copied_end));
+    out.push_str(&text[copied_end..gap_start]);
+    out.extend(std::iter::repeat_n(' ', text.len() - gap_start));
     out
 }
 

@@ -113,8 +113,7 @@ impl Formatter {
     fn root_cause(&mut self, text: &str, rejection: Rejection) -> Rejection {
         self.reader.read(text);
         let doc = TokenDocument::new(text, &self.reader);
-        let laid_out =
-            skip::lay_out_unskipped(&doc, || false, &mut self.scratch).unwrap_or_default();
+        let laid_out = skip::lay_out_unskipped(&doc, None, &mut self.scratch).unwrap_or_default();
         laid_out.and_then(|laid_out| check_same_tokens(&doc, &laid_out).err()).unwrap_or(rejection)
     }
 }

@@ -156,8 +156,8 @@ impl Pipeline<'_> {
             Step::BlocksByName => order::sort_blocks(doc, plan.sort_blocks),
             Step::BlankLines => self.set_blank_lines(doc),
             Step::Layout => {
-                let is_for_hcl1 =
-                    || plan.form == Form::General && plan.reader.is_for_hcl1(doc.text);
+                let is_for_hcl1: &dyn Fn() -> bool = &|| plan.reader.is_for_hcl1(doc.text);
+                let is_for_hcl1 = (plan.form == Form::General).then_some(is_for_hcl1);
                 skip::lay_out_unskipped(doc, is_for_hcl1, self.scratch)?
             }
             Step::FullStyle => plan.full_style.and_then(|width| full::step(doc, width)),

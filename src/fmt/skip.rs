@@ -187,7 +187,7 @@ fn with_bracketed_lines(tokens: &[Token], line_start: usize) -> Range<usize> {
 /// Applies the layout to all lines except the skipped lines. Returns `None` if that changes nothing.
 pub(super) fn lay_out_unskipped(
     doc: &TokenDocument,
-    is_for_hcl1: impl FnOnce() -> bool,
+    is_for_hcl1: Option<&dyn Fn() -> bool>,
     scratch: &mut Scratch,
 ) -> Result<Option<String>, Rejection> {
     let Some(laid_out) = layout_for_reader(doc.text, doc.tokens, is_for_hcl1, scratch)? else {

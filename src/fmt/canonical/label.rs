@@ -49,7 +49,7 @@ fn has_comment_before_label(labels: &[Token]) -> bool {
 /// Returns the text between the quotes of a label without needless escapes, or `None` if it stays as it is.
 fn decode(label: &str) -> Option<String> {
     // Most labels have nothing to decode or to normalize.
-    if label.is_ascii() && !label.contains('\\') {
+    if label.bytes().all(|byte| byte.is_ascii() && byte != b'\\') {
         return None;
     }
 

@@ -12,11 +12,11 @@ use std::iter;
 use std::ops::Range;
 
 /// Like [`layout`], but leaves the inside of strings and heredocs alone if the text `is_for_hcl1`. That question needs
-/// another parse, so it's only asked if a string would change.
+/// another parse, so it's only asked if a string would change. It's `None` for a language that is never HCL 1.
 pub(in crate::fmt) fn layout_for_reader(
     text: &str,
     tokens: &[Token],
-    is_for_hcl1: impl FnOnce() -> bool,
+    is_for_hcl1: Option<&dyn Fn() -> bool>,
     scratch: &mut Scratch,
 ) -> Result<Option<String>, Rejection> {
     let Some(laid_out) = layout(text, tokens, scratch)? else { return Ok(None) };
@@ -25,7 +25,10 @@ pub(in crate::fmt) fn layout_for_reader(
         let gap = &text[tokens[token - 1].span.end as usize..tokens[token].span.start as usize];
         gap.len() != scratch.spaces[token] as usize || gap.contains('\t')
     };
-    if template_contents(tokens).flatten().any(is_respaced) && is_for_hcl1() {
+    if let Some(is_for_hcl1) = is_for_hcl1
+        && template_contents(tokens).flatten().any(is_respaced)
+        && is_for_hcl1()
+    {
         return layout(text, &with_plain_strings(tokens), scratch);
     }
     Ok(Some(laid_out))

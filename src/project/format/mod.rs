@@ -27,7 +27,7 @@ use crate::schema::find::SchemaFailure;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::source::text::LineIndex;
-use crate::syntax::directives::{may_have_foreign_skip, mentions_formatter};
+use crate::syntax::directives::mentions_any_formatter;
 use crate::text::PathText;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -331,7 +331,7 @@ impl Project {
 /// Returns the first comment in the `text` of a file that is meant for the formatter, but has no effect.
 fn find_ignored_directive(file: &FileEntry, text: &str) -> Option<FormatOutcome> {
     // Fast path: most files have no such comment, and don't have to be parsed again.
-    if !mentions_formatter(text) && !may_have_foreign_skip(text) {
+    if !mentions_any_formatter(text) {
         return None;
     }
 

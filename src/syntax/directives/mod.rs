@@ -15,7 +15,7 @@ mod tflint;
 
 pub(crate) use call::{DirectiveCall, word_after};
 pub(crate) use skip::{
-    FMT_MARK, FMT_NAME, SkipScope, find_fmt_mark, is_foreign_skip, may_have_foreign_skip,
+    FMT_MARK, FMT_NAME, SkipScope, find_fmt_mark, is_foreign_skip, mentions_any_formatter,
     mentions_formatter, parse_skip,
 };
 pub(crate) use tflint::{TFLINT_MARK, TflintIgnore};

@@ -29,11 +29,12 @@ pub(crate) fn mentions_formatter(text: &str) -> bool {
     FINDER.find(text.as_bytes()).is_some()
 }
 
-/// Checks whether a text has the end that all prefixes in [`FOREIGN_SKIPS`] share.
-pub(crate) fn may_have_foreign_skip(text: &str) -> bool {
-    static FINDER: LazyLock<Finder> = LazyLock::new(|| Finder::new("fmt:"));
+/// Checks whether a text has [`FMT_NAME`], or the end that all prefixes in [`FOREIGN_SKIPS`] share.
+pub(crate) fn mentions_any_formatter(text: &str) -> bool {
+    static FINDER: LazyLock<Finder> = LazyLock::new(|| Finder::new("fmt"));
 
-    FINDER.find(text.as_bytes()).is_some()
+    // One search for what both have in common is enough for most files.
+    FINDER.find(text.as_bytes()).is_some() && (mentions_formatter(text) || text.contains("fmt:"))
 }
 
 /// Checks whether the `content` of a comment starts with one of the [`FOREIGN_SKIPS`], even in Rust's `#[…]`.

@@ -307,7 +307,7 @@ catalog! {
     quoted_reference + messages
     unlabeled_include + messages
     // limits
-    near_limit
+    near_limit + messages
     // style
     interpolation_only + messages
     redundant_parentheses + messages

@@ -1,4 +1,4 @@
-//! `near-limit`: a value that is close to a limit of Rootform or AWS.
+//! `near-limit`: a value that is close to a limit of a schema, Rootform, or AWS.
 //!
 //! ```hcl
 //! concept "queue" {
@@ -7,30 +7,34 @@
 //! ```
 //!
 //! `limit-exceeded` reports the values of Rootform that are over their limit.
+//!
+//! Besides its passes, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/schema/validate/near_caps.rs`
 
+pub(crate) mod messages;
 mod rootform;
 
 use crate::config::{OptionDefault, OptionEntry};
-use crate::diagnostic::Diagnostic;
-use crate::languages::interface::LintOptions;
+use crate::languages::interface::{LintOptions, Options};
 use crate::languages::rootform::passes::{PresentationPass, RootPass, SourcePass};
 use crate::languages::terraform::pass::{ModuleContext, ModulePass};
 use crate::languages::terraform::typing::provider_rules::SizeLimit;
 use crate::lint::declare_lint;
-use crate::span::Span;
-use crate::text::grouped;
+use messages::{Threshold, near_limit};
 
 declare_lint! {
     name: "near-limit",
     group: Limits,
-    summary: "value approaching a Rootform or AWS limit",
-    languages: [Rootform, Terraform],
+    summary: "value approaching a schema, Rootform, or AWS limit",
+    languages: [Rootform, Terraform, WithSchema],
     fix: Safe,
     options: [OptionEntry {
         name: "percent",
         default: OptionDefault::Integer { value: 80, within: 1..=100 },
         about: "report a value once it reaches this percentage of its limit",
     }],
+    reported_for: File,
     passes: [
         SourcePass(rootform::check_source),
         RootPass(rootform::check_root),
@@ -39,43 +43,32 @@ declare_lint! {
     ],
 }
 
+impl Threshold {
+    /// Reads the `percent` option from the options of all lints.
+    pub(crate) fn of(options: &Options) -> Self {
+        Self::of_lint(DECLARATION.options_in(options))
+    }
+
+    fn of_lint(options: LintOptions<'_>) -> Self {
+        Self { percent: usize::try_from(options.integer("percent")).unwrap_or(100) }
+    }
+}
+
+impl Default for Threshold {
+    fn default() -> Self {
+        Self::of(&Options::default())
+    }
+}
+
 /// Checks the policies and the user data in a Terraform module.
 fn check_terraform(context: &ModuleContext<'_>) {
-    let percent = percent_option(context.options);
+    let threshold = Threshold::of_lint(context.options);
     for size in &context.policies().sizes {
         let SizeLimit { max, unit, .. } = size.limit;
-        if is_near(size.min_size, max, percent) {
+        if threshold.is_near(size.min_size, max) {
             let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit)
                 .help("shorten or split it before it reaches the limit, which AWS enforces");
             context.report_in_instance(size.instance, size.file, diagnostic);
         }
-    }
-}
-
-/// Returns the percentage of a limit from which values are reported.
-fn percent_option(options: LintOptions<'_>) -> usize {
-    usize::try_from(options.integer("percent")).unwrap_or(100)
-}
-
-/// Checks whether `count` is close to `limit` but does not exceed it.
-fn is_near(count: usize, limit: usize, percent: usize) -> bool {
-    count <= limit && count * 100 >= limit * percent
-}
-
-/// Returns a diagnostic such as "this message has 1,000 of at most 1,024 bytes".
-fn near_limit(span: Span, subject: &str, count: usize, limit: usize, unit: &str) -> Diagnostic {
-    let message = format!("{subject} has {} of at most {} {unit}", grouped(count), grouped(limit));
-    Diagnostic::new(NAME, span, message)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn values_are_reported_from_the_percentage_on() {
-        let reported = [51, 52, 64, 65].map(|count| is_near(count, 64, 80));
-        assert_eq!(reported, [false, true, true, false]);
-        assert!(is_near(1, 64, 1) && !is_near(0, 64, 1));
     }
 }

@@ -1,6 +1,7 @@
 //! The limits of Rootform for texts, expressions, lists, policy packs and `presentation.json`.
 
-use super::{DECLARATION, NAME, is_near, near_limit, percent_option};
+use super::NAME;
+use super::messages::{Threshold, near_limit};
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::rootform::expression::{ParsedExpr, Size};
 use crate::languages::rootform::model::{Member, Policy, Rule};
@@ -17,8 +18,8 @@ use crate::syntax::json;
 
 /// Checks the texts, expressions and lists in a Rootform file.
 pub(super) fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let percent = percent_option(DECLARATION.options_in(source.options));
-    let mut checker = LimitChecker { text: source.document.text(), percent, out };
+    let threshold = Threshold::of(source.options);
+    let mut checker = LimitChecker { text: source.document.text(), threshold, out };
 
     for definition in &source.file.definitions {
         if let Some(field) = &definition.description {
@@ -52,9 +53,9 @@ pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<U
         return;
     }
 
-    let percent = percent_option(DECLARATION.options_in(context.options));
+    let threshold = Threshold::of(context.options);
     for total in root.totals() {
-        if is_near(total.count, total.limit, percent) {
+        if threshold.is_near(total.count, total.limit) {
             let diagnostic =
                 near_limit(span, "this policy pack", total.count, total.limit, total.what)
                     .help("split it into several policy packs");
@@ -66,8 +67,8 @@ pub(super) fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<U
 /// Checks the size of a `presentation.json` and of its labels.
 pub(super) fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     let text = file.text;
-    let percent = percent_option(DECLARATION.options_in(file.options));
-    let mut checker = LimitChecker { text, percent, out };
+    let threshold = Threshold::of(file.options);
+    let mut checker = LimitChecker { text, threshold, out };
     checker.check_bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
 
     // `invalid-presentation` reports a file that is malformed or too large.
@@ -93,14 +94,13 @@ pub(super) fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnost
 struct LimitChecker<'a> {
     /// The text of the file.
     text: &'a str,
-    /// The percentage of a limit from which values are reported.
-    percent: usize,
+    threshold: Threshold,
     out: &'a mut Vec<Diagnostic>,
 }
 
 impl LimitChecker<'_> {
     fn check_bytes(&mut self, span: Span, subject: &str, count: usize, limit: usize) {
-        if is_near(count, limit, self.percent) {
+        if self.threshold.is_near(count, limit) {
             let diagnostic = near_limit(span, subject, count, limit, "bytes");
             self.out.push(
                 diagnostic.help("shorten it before it reaches the limit, which Rootform enforces"),
@@ -110,7 +110,7 @@ impl LimitChecker<'_> {
 
     /// Adds a diagnostic if `count` is close to `limit`. `subject` describes the value at `span`, such as "this list".
     fn check_count(&mut self, span: Span, subject: &str, count: usize, limit: usize, unit: &str) {
-        if is_near(count, limit, self.percent) {
+        if self.threshold.is_near(count, limit) {
             self.out.push(near_limit(span, subject, count, limit, unit));
         }
     }
@@ -121,14 +121,14 @@ impl LimitChecker<'_> {
         self.check_bytes(span, "this expression", parsed.bytes, MAX_BYTES);
 
         let Some(Size { depth, nodes }) = size else { return };
-        if is_near(depth, MAX_DEPTH, self.percent) {
+        if self.threshold.is_near(depth, MAX_DEPTH) {
             let message =
                 format!("this expression is nested {depth} levels deep; the limit is {MAX_DEPTH}");
             let diagnostic = Diagnostic::new(NAME, span, message);
 
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
             let is_low_enough =
-                |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
+                |depth| depth <= MAX_DEPTH && !self.threshold.is_near(depth, MAX_DEPTH);
             self.out.push(with_regrouping(diagnostic, self.text, parsed, is_low_enough));
         }
         self.check_count(

@@ -9,6 +9,7 @@ use crate::fmt::{WrapperAnalysis, WrapperRules};
 use crate::languages::interface::{
     Analyzer, EnabledPasses, FileReport, Pass, SingleFile, TextPass,
 };
+use crate::messages::near_limit::Threshold;
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::file_types::FileType;
@@ -210,7 +211,8 @@ impl DocumentChecker<'_> {
         {
             self.run_passes(document, report);
             if let Some(subject) = self.subject {
-                grammar_path = check_schema(subject, document, report);
+                let threshold = Threshold::of(&self.passes.options);
+                grammar_path = check_schema(subject, document, threshold, report);
 
                 // An analyzer infers the values of its files itself, and so does the reader of custom lints.
                 if file.file_type == FileType::HCL
@@ -290,9 +292,10 @@ fn keep_placeholders(document: Document<'_>, diagnostics: &mut [Diagnostic]) {
 fn check_schema<'a>(
     subject: &Subject<'a>,
     document: Document<'_>,
+    threshold: Threshold,
     report: &mut FileReport,
 ) -> Option<&'a Path> {
-    let checked = subject.check(document, &mut report.omissions);
+    let checked = subject.check(document, threshold, &mut report.omissions);
     report.sensitive = checked.sensitive;
     report.has_schema = checked.has_schema || !checked.diagnostics.is_empty();
     add_schema_diagnostics(&mut report.diagnostics, checked.diagnostics);

@@ -225,7 +225,7 @@ fn is_about_schema(lint: &LintDeclaration) -> bool {
 
 /// Checks whether a schema or a grammar can lead to the diagnostics of a lint.
 const fn is_about_structure(lint: &LintDeclaration) -> bool {
-    matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated)
+    matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated | Group::Limits)
 }
 
 /// Checks whether a lint that looks at whole units may miss something because of an omission.

@@ -20,6 +20,7 @@ use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::Omissions;
+use crate::messages::near_limit::Threshold;
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::source::file_types::{FileType, Semantics};
 use crate::source::path::in_current_directory;
@@ -50,7 +51,12 @@ impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language. Records the attributes whose rules could
     /// not be applied.
-    pub(crate) fn check(&self, document: Document<'_>, omissions: &mut Omissions) -> Checked {
+    pub(crate) fn check(
+        &self,
+        document: Document<'_>,
+        threshold: Threshold,
+        omissions: &mut Omissions,
+    ) -> Checked {
         if self.is_schema_document(document.text()) {
             return self.check_schema_document(document.text());
         }
@@ -64,7 +70,7 @@ impl Subject<'_> {
             has_schema: !schemas.is_empty(),
         };
         for schema in &schemas {
-            let checked = self.check_against(schema, &reference, omissions);
+            let checked = self.check_against(schema, &reference, threshold, omissions);
             result.diagnostics.extend(checked.diagnostics);
             result.sensitive.extend(checked.sensitive);
         }
@@ -204,6 +210,7 @@ impl Subject<'_> {
         &self,
         selected: &SelectedSchema,
         reference: &SchemaReference<'_>,
+        threshold: Threshold,
         omissions: &mut Omissions,
     ) -> Checked {
         let cached = match self.schemas.get(&selected.path, self.config) {
@@ -230,7 +237,9 @@ impl Subject<'_> {
 
         // The check also runs for a schema that cannot be used, so that sensitive values are hidden.
         let mut checked = match loaded.root {
-            Some(root) => check_document(reference.document, &loaded.schema, root, omissions),
+            Some(root) => {
+                check_document(reference.document, &loaded.schema, root, threshold, omissions)
+            }
             None => Checked::default(),
         };
 

@@ -100,12 +100,12 @@ impl<'t> SchemaValidator<'t, '_> {
         let constant = value_of(self.document.text(), attribute.value);
 
         // A built-in language knows its variables, and checks its own objects.
-        if matches!(self.role, SchemaRole::User | SchemaRole::SchemaLanguage) {
+        if matches!(self.role, SchemaRole::User(_) | SchemaRole::SchemaLanguage) {
             self.check_spelling(attribute, constant.as_ref(), diagnostics);
         }
 
         // Another variant may take a string.
-        if matches!(self.role, SchemaRole::User)
+        if matches!(self.role, SchemaRole::User(_))
             && self.variant_depth == 0
             && !attribute.rules.sensitive
         {
@@ -243,7 +243,7 @@ impl<'t> SchemaValidator<'t, '_> {
         attribute: &CheckedAttribute<'_>,
         fingerprint: impl FnOnce() -> String,
     ) {
-        if matches!(self.role, SchemaRole::User) && attribute.rules.has_limits() {
+        if matches!(self.role, SchemaRole::User(_)) && attribute.rules.has_limits() {
             self.notes.unchecked.push(attribute.name.to_owned());
         }
         if self.variant_depth > 0 {

@@ -7,7 +7,7 @@ use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, AcceptedLabels};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::match_body::BodyContents;
-use crate::schema::rules::{LabelRule, Located, Pattern};
+use crate::schema::rules::{LabelRule, Located, Origin, Pattern};
 use crate::schema::tolerance::Tolerances;
 use crate::schema::{Block as BlockSchema, ExampleSyntax};
 use crate::span::Name;
@@ -145,8 +145,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         )
         .related(first.header, "first block");
 
-        let origin = declared.rules.as_ref().and_then(|rules| rules.max_origin.or(rules.origin));
-        Some(self.schema.pointed(diagnostic, origin, "limit defined here"))
+        Some(self.schema.pointed(diagnostic, max_items_origin(declared), "limit defined here"))
     }
 
     /// Reports siblings with the same labels if the schema requires unique labels.
@@ -187,6 +186,11 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             ));
         }
     }
+}
+
+/// Returns where the schema limits the number of blocks of a type.
+pub(super) fn max_items_origin(declared: &BlockSchema) -> Option<Origin> {
+    declared.rules.as_ref().and_then(|rules| rules.max_origin.or(rules.origin))
 }
 
 /// Returns the decoded labels of a block.

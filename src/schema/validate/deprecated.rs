@@ -149,7 +149,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         let edit = Edit::replace(span, name);
 
         // Users can't add `replaced_by` to a built-in schema, so they need no note about it.
-        if matches!(self.role, SchemaRole::User) {
+        if matches!(self.role, SchemaRole::User(_)) {
             deprecated_attribute::schema_rename(successor, edit, doubt)
         } else {
             deprecated_attribute::replacement(successor, edit)
@@ -159,7 +159,9 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     fn attach(&self, rename: OrRefusal<Fix>, diagnostic: &mut Diagnostic) {
         match rename {
             Ok(fix) => diagnostic.set_fix(fix),
-            Err(refusal) if matches!(self.role, SchemaRole::User) => diagnostic.refuse_fix(refusal),
+            Err(refusal) if matches!(self.role, SchemaRole::User(_)) => {
+                diagnostic.refuse_fix(refusal)
+            }
             Err(_) => {}
         }
     }

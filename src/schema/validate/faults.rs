@@ -91,7 +91,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.report_unknown_item(fault, contents, context)
             }
-            Fault::NotAnAttribute(attribute, _) if !matches!(self.role, SchemaRole::User) => {
+            Fault::NotAnAttribute(attribute, _) if !matches!(self.role, SchemaRole::User(_)) => {
                 let place = format!("attribute-in-{}", context.block_type.unwrap_or_default());
                 fault.diagnostic(context).help_if_any(name_remedy(&place, &attribute.name.text))
             }
@@ -126,7 +126,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
 
         // The blocks of a user's schema can mean anything.
-        if matches!(self.role, SchemaRole::User) {
+        if matches!(self.role, SchemaRole::User(_)) {
             return diagnostic;
         }
         if matches!(self.role, SchemaRole::SchemaLanguage) {
@@ -178,7 +178,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
     /// Checks whether a fault is a name that a newer release of a built-in language may define.
     fn may_be_in_newer_release(&self, fault: &Fault<'_, '_>, body: &Body) -> bool {
         match self.role {
-            SchemaRole::User | SchemaRole::SchemaLanguage => false,
+            SchemaRole::User(_) | SchemaRole::SchemaLanguage => false,
             SchemaRole::BuiltInFile(_) => may_be_new(fault, body, Some(self.schema)),
             SchemaRole::BuiltInBlock => may_be_new(fault, body, None),
         }

@@ -47,6 +47,7 @@ impl SchemaValidator<'_, '_> {
         diagnostics.extend(self.check_pattern(attribute, value));
         diagnostics
             .extend(self.check_bounds(attribute, value).map(|error| error.at_most(severity)));
+        diagnostics.extend(self.check_near_max(attribute, value));
         for validation in &attribute.rules.validations {
             diagnostics.extend(self.check_condition(attribute, value, validation));
         }
@@ -225,14 +226,21 @@ struct ValueSize {
 
 impl ValueSize {
     fn of(value: &Value) -> Option<Self> {
-        let (length, unit) = match value {
-            Value::Number(number) => return Some(Self { amount: number.clone(), unit: None }),
-            Value::String(text) => (text.chars().count(), "character"),
-            Value::Tuple(elements) | Value::List(_, elements) => (elements.len(), "element"),
-            Value::Object(entries) | Value::Map(_, entries) => (entries.len(), "element"),
-            Value::Null(_) | Value::Bool(_) => return None,
-        };
+        if let Value::Number(number) = value {
+            return Some(Self { amount: number.clone(), unit: None });
+        }
+        let (length, unit) = length_of(value)?;
         Some(Self { amount: Number::from(length as u64), unit: Some(unit) })
+    }
+}
+
+/// Returns the length of a string or a collection, and its unit in the singular.
+pub(super) fn length_of(value: &Value) -> Option<(usize, &'static str)> {
+    match value {
+        Value::String(text) => Some((text.chars().count(), "character")),
+        Value::Tuple(elements) | Value::List(_, elements) => Some((elements.len(), "element")),
+        Value::Object(entries) | Value::Map(_, entries) => Some((entries.len(), "element")),
+        Value::Null(_) | Value::Bool(_) | Value::Number(_) => None,
     }
 }
 

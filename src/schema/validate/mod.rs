@@ -17,6 +17,7 @@ mod deprecated;
 mod faults;
 mod limits;
 mod missing_attributes;
+mod near_caps;
 mod neighbors;
 mod notes;
 mod pure_renames;
@@ -33,6 +34,7 @@ use super::match_body::{self, BodyContents};
 use super::{Block as BlockSchema, BodyId, Schema};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
+use crate::messages::near_limit::Threshold;
 use crate::messages::nesting_too_deep;
 use crate::source::text::LineIndex;
 use crate::span::Span;
@@ -76,9 +78,10 @@ pub(crate) fn check_document(
     document: Document<'_>,
     schema: &Schema,
     root: BodyId,
+    threshold: Threshold,
     omissions: &mut Omissions,
 ) -> Checked {
-    check_in_role(document, schema, root, SchemaRole::User, omissions)
+    check_in_role(document, schema, root, SchemaRole::User(threshold), omissions)
 }
 
 fn check_in_role<'t, 's>(
@@ -154,8 +157,8 @@ struct SchemaValidator<'t, 's> {
 
 /// What the schema of a check describes.
 enum SchemaRole<'t, 's> {
-    /// A file of a user.
-    User,
+    /// A file of a user. Sizes are reported from this share of their caps on.
+    User(Threshold),
     /// A schema document. It's checked like a user's file, but some wrong names have a known remedy.
     SchemaLanguage,
     /// A whole file in a built-in language.
@@ -340,6 +343,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         }
         self.check_siblings(&contents, position, &mut diagnostics);
         self.check_unique_labels(&contents, &mut diagnostics);
+        self.check_near_max_items(&contents, position, &mut diagnostics);
 
         if let SchemaRole::BuiltInFile(visitor) = &self.role {
             visitor.visit(&contents, &mut diagnostics);

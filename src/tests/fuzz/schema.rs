@@ -52,7 +52,8 @@ fn found(loaded: &Loaded, instance: &str) -> Vec<String> {
     };
     let Reader { tokens, outline } = &reader;
     let document = Document::Native { text: instance, tokens, outline };
-    let checked = check_document(document, &loaded.schema, root, &mut <_>::default());
+    let checked =
+        check_document(document, &loaded.schema, root, <_>::default(), &mut <_>::default());
     diagnostics_are_sound(instance, &checked.diagnostics);
     assert!(checked.sensitive.is_sorted());
     assert!(checked.sensitive.iter().all(|span| instance.get(span.range()).is_some()));

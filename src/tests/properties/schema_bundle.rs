@@ -32,7 +32,8 @@ fn found_in_json(loaded: &Loaded, instance: &str) -> Vec<String> {
 
 fn found_in(loaded: &Loaded, document: Document<'_>) -> Vec<String> {
     let root = loaded.root.expect("a body");
-    let checked = check_document(document, &loaded.schema, root, &mut <_>::default());
+    let checked =
+        check_document(document, &loaded.schema, root, <_>::default(), &mut <_>::default());
     let mut found: Vec<String> = checked
         .diagnostics
         .iter()

@@ -47,13 +47,25 @@ fn in_native(schema: &Loaded, file: &Written) -> Checked {
     assert_eq!(reader.read(&file.text), [], "{}", file.text);
     let Reader { tokens, outline } = &reader;
     let document = Document::Native { text: &file.text, tokens, outline };
-    check_document(document, &schema.schema, schema.root.expect("a body"), &mut <_>::default())
+    check_document(
+        document,
+        &schema.schema,
+        schema.root.expect("a body"),
+        <_>::default(),
+        &mut <_>::default(),
+    )
 }
 
 fn in_json(schema: &Loaded, file: &Written) -> Checked {
     let tree = json::parse(&file.text).expect(&file.text);
     let document = Document::Json { text: &file.text, value: &tree.value };
-    check_document(document, &schema.schema, schema.root.expect("a body"), &mut <_>::default())
+    check_document(
+        document,
+        &schema.schema,
+        schema.root.expect("a body"),
+        <_>::default(),
+        &mut <_>::default(),
+    )
 }
 
 /// Returns the message of a diagnostic and the parts of the file to which it refers. An unknown

@@ -1,0 +1,3 @@
+__schema = "firewall.schema.hcl"
+
+ports = [22, 80, 443]

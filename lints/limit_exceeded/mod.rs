@@ -35,23 +35,23 @@ declare_lint! {
     passes: [ModulePass(check_sizes)],
 }
 
-/// Checks the policies and the user data in a Terraform module.
+/// Checks the values in a Terraform module whose size AWS limits.
 fn check_sizes(context: &ModuleContext<'_>) {
-    for &LimitedSize { file, name_span: name, min_size, limit, instance } in
-        &context.policies().sizes
+    for &LimitedSize { file, name_span: name, min_size, limit, instance } in context.limited_sizes()
     {
         // Parts of the value may be unknown, so only its minimum size is known.
         if min_size <= limit.max {
             continue;
         }
 
-        let SizeLimit { subject, unit, max, is_hard_limit: is_fixed } = limit;
+        let SizeLimit { subject, unit, max, is_hard_limit, .. } = limit;
         let max = grouped(max);
         let size = grouped(min_size);
         let message = format!("{subject} must have at most {max} {unit}, found {size}");
 
         // Exceeding a limit that AWS raises on request is only a warning.
-        let diagnostic = Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_fixed));
+        let diagnostic =
+            Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_hard_limit));
         context.report_in_instance(instance, file, diagnostic);
     }
 }

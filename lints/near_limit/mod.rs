@@ -63,12 +63,18 @@ impl Default for Threshold {
 /// Checks the policies and the user data in a Terraform module.
 fn check_terraform(context: &ModuleContext<'_>) {
     let threshold = Threshold::of_lint(context.options);
-    for size in &context.policies().sizes {
-        let SizeLimit { max, unit, .. } = size.limit;
-        if threshold.is_near(size.min_size, max) {
-            let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit)
-                .help("shorten or split it before it reaches the limit, which AWS enforces");
-            context.report_in_instance(size.instance, size.file, diagnostic);
+    for size in context.limited_sizes() {
+        let SizeLimit { max, unit, is_hard_limit, is_often_filled, .. } = size.limit;
+        if is_often_filled || !threshold.is_near(size.min_size, max) {
+            continue;
         }
+
+        let help = if is_hard_limit {
+            "shorten or split it before it reaches the limit, which AWS enforces"
+        } else {
+            "shorten it, or ask AWS to raise the quota"
+        };
+        let diagnostic = near_limit(size.name_span, "this value", size.min_size, max, unit);
+        context.report_in_instance(size.instance, size.file, diagnostic.help(help));
     }
 }

@@ -18,6 +18,8 @@ pub(crate) enum UncheckedValues {
     TooManyDynamicBlocks { limit: usize },
     #[error("a matrix has more than {limit} combinations")]
     TooManyCombinations { limit: usize },
+    #[error("a policy merges more than {limit} documents, so only part of it is measured")]
+    TooManyPolicyDocuments { limit: usize },
 
     // Budgets of steps.
     #[error("the code is too expensive to evaluate, so `rf` stopped early")]

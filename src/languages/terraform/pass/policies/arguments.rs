@@ -44,7 +44,8 @@ static POLICY_ARGUMENTS: [PolicyArgument; 17] = [
     argument("aws_sns_topic_policy", "policy", RESOURCE_OPTIONAL),
     argument("aws_sqs_queue", "policy", RESOURCE_OPTIONAL),
     argument("aws_sqs_queue_policy", "policy", RESOURCE_OPTIONAL),
-    argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", PolicyKind::Identity),
+    argument("aws_ssoadmin_permission_set_inline_policy", "inline_policy", PolicyKind::Identity)
+        .with_limit("the inline policy of a permission set", 10_240),
 ];
 
 /// An argument whose value is a policy, such as `assume_role_policy` of an `aws_iam_role`.
@@ -74,18 +75,13 @@ impl PolicyArgument {
 
     /// Sets a hard limit. `subject` is the name of the policy in messages.
     const fn with_limit(self, subject: &'static str, max: usize) -> Self {
-        Self {
-            limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_hard_limit: true }),
-            ..self
-        }
+        Self { limit: Some(SizeLimit::new(subject, max, SIZE_UNIT)), ..self }
     }
 
     /// Like [`Self::with_limit`], for a limit that AWS raises on request.
     const fn with_quota(self, subject: &'static str, max: usize) -> Self {
-        Self {
-            limit: Some(SizeLimit { subject, unit: SIZE_UNIT, max, is_hard_limit: false }),
-            ..self
-        }
+        let quota = SizeLimit { is_hard_limit: false, ..SizeLimit::new(subject, max, SIZE_UNIT) };
+        Self { limit: Some(quota), ..self }
     }
 }
 

@@ -38,6 +38,19 @@ pub(super) fn defining_declaration<'m>(
     }
 }
 
+/// Returns the `aws_iam_policy_document` whose JSON is the value of an argument, directly or through a local value.
+pub(super) fn defining_document<'a>(
+    argument: Node<'_>,
+    context: &ModuleContext<'a>,
+) -> Option<&'a Declaration> {
+    let mut definition = defining_declaration(argument, context.module)?;
+    if definition.symbol.kind == SymbolKind::Local {
+        let local = context.sources().nodes(definition).last()?;
+        definition = defining_declaration(local, context.module)?;
+    }
+    (definition.symbol.kind == SymbolKind::Data).then_some(definition)
+}
+
 /// Reads the policies in one instance of a declaration.
 #[derive(Clone, Copy)]
 pub(super) struct PolicyReader<'c, 'a> {

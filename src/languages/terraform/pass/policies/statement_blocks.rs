@@ -39,10 +39,7 @@ impl PolicyReader<'_, '_> {
             return PolicyPart::unknown(place);
         }
 
-        let mut statements = Vec::new();
-        for block in blocks_of_type(&items, "statement") {
-            statements.push(self.read_statement(block.node).mark_if_dynamic(&block));
-        }
+        let mut statements = self.read_statements(&items);
 
         // `source_policy_documents` can add further statements.
         statements.push(PolicyPart::unknown(place));
@@ -52,6 +49,12 @@ impl PolicyReader<'_, '_> {
             place,
             value: PolicyValue::Object(vec![entry_at_value("Statement", statements)]),
         }
+    }
+
+    /// Reads the `statement` blocks among the `items` of a document.
+    pub(super) fn read_statements(self, items: &[Node<'_>]) -> Vec<PolicyPart> {
+        let blocks = blocks_of_type(items, "statement");
+        blocks.iter().map(|block| self.read_statement(block.node).mark_if_dynamic(block)).collect()
     }
 
     /// Reads a `statement` block as the object that the provider writes for it. For example,

@@ -9,8 +9,16 @@ pub(crate) struct SizeLimit {
     pub(crate) max: usize,
     /// Whether it is a hard limit, as opposed to a quota that AWS raises on request.
     pub(crate) is_hard_limit: bool,
+    /// Whether it's normal to use all of the limit, so that coming close isn't worth a warning.
+    pub(crate) is_often_filled: bool,
+}
+
+impl SizeLimit {
+    /// Creates a hard limit that values should stay clear of.
+    pub(crate) const fn new(subject: &'static str, max: usize, unit: &'static str) -> Self {
+        Self { subject, unit, max, is_hard_limit: true, is_often_filled: false }
+    }
 }
 
 /// The limit for the `user_data` of an instance.
-pub(crate) const USER_DATA: SizeLimit =
-    SizeLimit { subject: "user data", unit: "bytes", max: 16_384, is_hard_limit: true };
+pub(crate) const USER_DATA: SizeLimit = SizeLimit::new("user data", 16_384, "bytes");

@@ -18,14 +18,18 @@ use crate::id::FileId;
 use crate::languages::terraform::model::SymbolKind;
 use crate::languages::terraform::pass::{IdleTry, ModuleContext, ModulePass};
 use crate::lint::declare_lint;
+use crate::providers::Flags;
 use crate::semantic::types::TypeShape;
+use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::syntax::document::ValueTree;
+use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{is_call_of, unwrapped};
+use crate::syntax::reach::{ExpressionReach, visit_parts};
 use crate::syntax::visit::{Visit, visit_for_directive, visit_for_intro, visit_func_call};
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::ForDirective;
 use hcl_edit::{Decorated, Ident};
+use std::ptr;
 
 declare_lint! {
     name: "ineffective-try",
@@ -49,6 +53,13 @@ fn check(context: &ModuleContext<'_>) {
         expressions.visit_trees_with(&["try"], |tree| {
             let mut checker = TryChecker { context, file, tree, loop_variables: Vec::new() };
             checker.visit_expr(tree.expression());
+            visit_parts(tree.expression(), &mut |part, reach| {
+                if let Some(call) = part.as_func_call()
+                    && is_call_of(call, &["try"])
+                {
+                    checker.check_fallback(call, reach);
+                }
+            });
         });
     }
 }
@@ -100,8 +111,6 @@ struct TryChecker<'a> {
 
 impl TryChecker<'_> {
     fn check_try(&self, call: &FuncCall) {
-        self.check_fallback(call);
-
         let arguments: Vec<_> = call.args.iter().filter_map(TryArgument::of).collect();
         for argument in &arguments {
             let diagnostic = match argument.root {
@@ -119,16 +128,54 @@ impl TryChecker<'_> {
     }
 
     /// Reports `try(var.zone, "a")` for a variable that can be `null`. There's no fix, since `coalesce` also skips `""`.
-    fn check_fallback(&self, call: &FuncCall) {
-        if self.context.idle_try(self.file, self.tree, call) == Some(IdleTry::MissesNull)
+    fn check_fallback(&self, call: &FuncCall, reach: ExpressionReach<'_>) {
+        if self.context.idle_try(self.file, self.tree, call, reach) == Some(IdleTry::MissesNull)
             && let Some(value) = call.args.get(0)
         {
             let message = "`try` returns this value even if it is `null`, and never its fallback";
             let diagnostic = Diagnostic::new(NAME, self.tree.span_of(value), message).help(
                 "`try` only catches errors, not `null`; compare the value with `null` instead",
             );
-            self.context.report(self.file, diagnostic);
+            self.context.report(self.file, diagnostic.advice_if(self.works_without_fallback(call)));
         }
+    }
+
+    /// Checks for `tags = try(var.tags, {})`. There, `null` omits the argument, which usually means the same.
+    fn works_without_fallback(&self, call: &FuncCall) -> bool {
+        let is_whole_value =
+            unwrapped(self.tree.expression()).as_func_call().is_some_and(|it| ptr::eq(it, call));
+        if !is_whole_value || !call.args.iter().skip(1).all(is_zero_value) {
+            return false;
+        }
+
+        let span = self.tree.span_of(self.tree.expression());
+        self.argument_at(span).is_some_and(|argument| {
+            let schema = self.context.schema_of_argument(argument);
+            !argument.is("count")
+                && !argument.is("for_each")
+                && !schema.is_some_and(|member| member.is(Flags::REQUIRED))
+        })
+    }
+
+    /// Returns the argument of a resource, a data source, or a module call whose value is at `span`.
+    fn argument_at(&self, span: Span) -> Option<Node<'_>> {
+        use SymbolKind::{Data, Ephemeral, Module, Resource};
+
+        let owner = self.context.declaration_at(self.file, span)?;
+        if !matches!(owner.symbol.kind, Resource | Data | Ephemeral | Module) {
+            return None;
+        }
+
+        // A condition in `lifecycle` rejects `null`.
+        let mut items = self.context.sources().items(owner).into_iter();
+        let item = items.find(|item| item.file == self.file && item.extent().covers(span))?;
+        if item.is("lifecycle") {
+            return None;
+        }
+
+        // In JSON, each element of a list has its own tree.
+        let argument = if item.is_block() { item.items().attribute_around(span)?.0 } else { item };
+        argument.elements().is_none().then_some(argument)
     }
 
     /// Follows `var.NAME.…` through the type of the variable, and reports the first attribute that the type lacks.
@@ -213,6 +260,17 @@ impl TryChecker<'_> {
 
         let message = format!("`{}` has no `count`", call.symbol.address);
         Some(Diagnostic::new(NAME, self.tree.span_of(index), message).help("remove the index"))
+    }
+}
+
+/// Checks for `{}`, `[]`, `""`, `0`, or `false`.
+fn is_zero_value(expression: &Expression) -> bool {
+    match unwrapped(expression) {
+        Expression::Object(object) => object.is_empty(),
+        Expression::Array(array) => array.is_empty(),
+        Expression::String(string) => string.is_empty(),
+        Expression::Number(number) => number.as_u64() == Some(0),
+        other => other.as_bool() == Some(false),
     }
 }
 

@@ -59,9 +59,9 @@ fn check_tries(context: &ModuleContext<'_>) {
     for (file, _) in context.module.configuration_files() {
         let Some(expressions) = context.sources().expressions(file) else { continue };
         expressions.visit_trees_with(&["try"], |tree| {
-            visit_parts(tree.expression(), &mut |part, _| {
+            visit_parts(tree.expression(), &mut |part, reach| {
                 let Some(call) = part.as_func_call().and(builtin_call(part, "try")) else { return };
-                let message = match context.idle_try(file, tree, call) {
+                let message = match context.idle_try(file, tree, call, reach) {
                     Some(IdleTry::NoFallback) => "`try` has no effect without a fallback",
                     Some(IdleTry::Infallible) => {
                         "`try` has no effect, because this value cannot fail"

@@ -158,7 +158,7 @@ impl TypedUnit for CachedQueries<'_> {
     }
 
     fn may_expect_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
-        self.analysis.may_expect_null(file, span, expression)
+        self.analysis.may_expect_null(file, span, expression, &[])
     }
 
     fn is_never_null_in_known_runs(

@@ -12,6 +12,8 @@ use crate::languages::terraform::model::{Declaration, SymbolKind};
 use crate::semantic::types::{Type, infer_constant};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::ExpressionReach;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::cell::LazyCell;
 
@@ -33,6 +35,7 @@ impl ModuleContext<'_> {
         file: FileId,
         tree: &ValueTree<'_>,
         call: &FuncCall,
+        reach: ExpressionReach<'_>,
     ) -> Option<IdleTry> {
         let mut arguments = call.args.iter();
         let value = arguments.next().filter(|_| !call.args.expand_final())?;
@@ -48,7 +51,10 @@ impl ModuleContext<'_> {
             return None;
         }
 
-        let is_null = |part| self.analysis().may_expect_null(file, tree.span_of(part), part);
+        let conditions: Vec<_> =
+            reach.conditions().map(|(it, holds)| (tree.span_of(unwrapped(it)), holds)).collect();
+        let is_null =
+            |part| self.analysis().may_expect_null(file, tree.span_of(part), part, &conditions);
         let misses_null = is_null(value)
             && !self.module.may_be_overridden()
             && !self.may_guard_against_null(owner, value)
@@ -71,20 +77,22 @@ impl ModuleContext<'_> {
 }
 
 impl ModuleAnalysis<'_> {
-    /// Checks whether the `expression` at a span is `null` by default or in a known run.
+    /// Checks whether the `expression` at a span is `null` by default or in a known run. A run is skipped unless it
+    /// can meet the `conditions` around the expression, which come with the values that they need.
     pub(in crate::languages::terraform) fn may_expect_null(
         &self,
         file: FileId,
         span: Span,
         expression: &Expression,
+        conditions: &[(Span, bool)],
     ) -> bool {
         match self.typing().types.get(file, span) {
             Some(value) if value.is_never_null() => false,
-            Some(value) if value.is_null() => true,
+            Some(value) if value.is_null() => !self.is_ruled_out(file, conditions, &|_| Vec::new()),
             _ => {
                 expression.is_null()
                     || self.is_null_by_default(expression) == Some(true)
-                    || self.is_null_in_any_run(file, span)
+                    || self.is_null_in_any_run(file, span, conditions)
             }
         }
     }
@@ -107,11 +115,31 @@ impl ModuleAnalysis<'_> {
         field.default.as_deref().map(Type::is_null)
     }
 
-    fn is_null_in_any_run(&self, file: FileId, span: Span) -> bool {
+    fn is_null_in_any_run(&self, file: FileId, span: Span, conditions: &[(Span, bool)]) -> bool {
         let Some(declaration) = self.declaration_at(file, span) else { return false };
         self.scenario_values().evaluations(declaration).iter().any(|evaluation| {
-            let instances = 0..evaluation.instance_count().unwrap_or(1);
-            instances.flat_map(|it| evaluation.values_at(it, file, span)).any(Type::is_null)
+            (0..evaluation.instance_count().unwrap_or(1)).any(|instance| {
+                let values_at = |span| evaluation.values_at(instance, file, span);
+                values_at(span).into_iter().any(Type::is_null)
+                    && !self.is_ruled_out(file, conditions, &values_at)
+            })
+        })
+    }
+
+    /// Checks whether one of the `conditions` always selects the other branch. `values_at` returns the values that a
+    /// run gives an expression, or none if it doesn't affect them.
+    fn is_ruled_out<'v>(
+        &self,
+        file: FileId,
+        conditions: &[(Span, bool)],
+        values_at: &dyn Fn(Span) -> Vec<&'v Type>,
+    ) -> bool {
+        conditions.iter().any(|&(span, holds)| {
+            let is_opposite = |value: &Type| value.as_bool() == Some(!holds);
+            match &values_at(span)[..] {
+                [] => self.typing().types.get(file, span).is_some_and(|value| is_opposite(&value)),
+                values => values.iter().copied().all(is_opposite),
+            }
         })
     }
 }

@@ -12,9 +12,12 @@ use crate::lint::declare_lint;
 use crate::semantic::types::CollectionKind;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
+use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
+use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
+use std::cell::LazyCell;
 
 declare_lint! {
     name: "empty-collection-comparison",
@@ -31,12 +34,35 @@ pub(crate) const OPERATORS: &[&str] = &["==", "!="];
 
 fn check(context: &UnitContext<'_>) {
     context.visit_values(OPERATORS, |file, tree| {
+        let harmless = LazyCell::new(|| harmless_comparisons(tree));
         find_comparisons(tree.expression(), |comparison| {
             if let Some(diagnostic) = check_comparison(context, file, tree, &comparison) {
-                context.report(file, diagnostic);
+                let is_harmless = harmless.contains(&tree.span_of(comparison.literal));
+                context.report(file, diagnostic.advice_if(is_harmless));
             }
         });
     });
+}
+
+/// Returns the span of the literal in each comparison like that in `x == {} ? {} : x`. It only has the wrong result
+/// if `x` is empty, and both branches are then equal.
+fn harmless_comparisons(tree: &ValueTree<'_>) -> HashSet<Span> {
+    let mut literals = HashSet::default();
+    visit_parts(tree.expression(), &mut |part, _| {
+        let Some(conditional) = part.as_conditional() else { return };
+        let (literal, other) = match (&conditional.true_expr, &conditional.false_expr) {
+            (literal, other) | (other, literal) if is_empty_literal(literal) => (literal, other),
+            _ => return,
+        };
+
+        let branches = [literal, other].map(Fingerprint::of);
+        find_comparisons(&conditional.cond_expr, |comparison| {
+            if [comparison.literal, comparison.operand].map(Fingerprint::of) == branches {
+                literals.insert(tree.span_of(comparison.literal));
+            }
+        });
+    });
+    literals
 }
 
 /// Returns a diagnostic if the types of its sides decide the result of a comparison.

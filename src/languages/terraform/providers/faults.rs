@@ -27,6 +27,7 @@ use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Block, DynamicNode, Node};
 use crate::text::listed;
+use std::iter;
 use std::sync::Arc;
 
 /// Arguments that belong in a `lifecycle` block.
@@ -133,9 +134,21 @@ impl<'m> BodyChecker<'_, 'm> {
     /// Reports the faults of a body. Records an unknown name as unchecked if a newer version may have it.
     pub(super) fn report_faults(&mut self, matched_body: &MatchedBody<'_, 'm>) {
         let taken_names = matched_body.contents.taken_names();
-        for fault in &matched_body.contents.faults {
-            let mut diagnostic = match self.judge_fault(fault, matched_body, &taken_names) {
+        let faults = &matched_body.contents.faults;
+        let verdicts: Vec<_> = faults
+            .iter()
+            .map(|fault| self.judge_fault(fault, matched_body, &taken_names))
+            .collect();
+        let may_have_replacement =
+            iter::zip(faults, &verdicts).any(|(fault, verdict)| self.may_be_new(fault, verdict));
+
+        for (fault, verdict) in iter::zip(faults, verdicts) {
+            let is_missing = matches!(fault, Fault::MissingAttribute(_) | Fault::TooFewBlocks(_));
+            let mut diagnostic = match verdict {
                 Verdict::Passed => continue,
+                Verdict::Failed(diagnostic) if is_missing && may_have_replacement => {
+                    diagnostic.caution()
+                }
                 Verdict::Failed(diagnostic) => diagnostic,
                 Verdict::Undecided(name) => {
                     self.record_unchecked(rejected_name(fault), name.limit);
@@ -152,6 +165,14 @@ impl<'m> BodyChecker<'_, 'm> {
                 None => self.report(diagnostic),
             }
         }
+    }
+
+    /// Checks whether a fault is a name that probably comes from a newer release, which is known to be in use. Such an
+    /// item may have replaced a required one.
+    fn may_be_new(&self, fault: &Fault<'m, '_>, verdict: &SchemaVerdict) -> bool {
+        self.schema_fit.provider.may_have_newer_names()
+            && fault.unknown_name().is_some()
+            && matches!(verdict, Verdict::Undecided(name) if name.warning.is_none())
     }
 
     /// Returns the verdict on a fault. The `taken_names` must not be suggested, for example because they are

@@ -51,6 +51,7 @@ pub(super) fn check(
     let value = type_at(tree.span_of(operand));
     let is_settled = value.is_primitive() && !value.marks().intersects(Marks::DEFERRED);
     let hazard = match (literal, value.shape()) {
+        (Expression::Null(_), _) if value.is_primitive() => FixHazard::UnsettledType,
         (Expression::Null(_), _) => FixHazard::SensitivePart,
         (Expression::Bool(_), TypeShape::Bool(_))
         | (Expression::Number(_), TypeShape::Number(_))

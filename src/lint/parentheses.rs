@@ -8,7 +8,8 @@
 //!
 //! The edits of a fix are applied twice: as they are, and with parentheses around the smallest expression that
 //! contains them. If the two results have different trees, the fix gets the parentheses. A lint therefore only has to
-//! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair.
+//! show that its replacement has the right value. Conversely, a fix that would leave `((a || b))` loses one pair,
+//! and one that reduces `(a == true)` to `a` removes the parentheses with the operator.
 
 use super::LintTrait;
 use crate::diagnostic::Diagnostic;
@@ -20,6 +21,7 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
 use crate::syntax::parse::expression;
 use crate::syntax::visit::{self, Visit};
+use crate::text::is_name_part;
 use hcl_edit::expr::{Expression, ObjectKey, ObjectValue};
 use std::iter;
 
@@ -78,7 +80,7 @@ impl ParenthesisCheck {
         let code = &enclosing[usize::from(self.value.is_bare_template)..];
 
         // Quotes keep the text of a template apart from other code, but not from other edits of that text.
-        if code.is_empty() || (target.is_template && target.span.start < extent.start) {
+        if code.is_empty() || (target.form == Form::Template && target.span.start < extent.start) {
             fix.edited_template = Some(target.span);
             return;
         }
@@ -87,6 +89,10 @@ impl ParenthesisCheck {
             Separation::Unneeded => {
                 if let Some(edit) = without_surplus_parentheses(text, target.span, &fix.edits) {
                     fix.edits = vec![edit];
+                } else if let [.., outer, _] = code
+                    && are_parentheses_left_over(text, outer, target, &fix.edits)
+                {
+                    remove_parentheses(&mut fix.edits, outer.span, target.span);
                 }
             }
             Separation::Parenthesized(edits) => fix.edits = edits,
@@ -109,7 +115,13 @@ fn is_plainly_separate(text: &str, extent: Span, edits: &[Edit]) -> bool {
         return false;
     }
 
-    let follows_parenthesis = text[..extent.start as usize].trim_end().ends_with('(');
+    // Unlike those of a call, the parentheses in `(a == false)` may become needless.
+    let before_parenthesis = text[..extent.start as usize].trim_end().strip_suffix('(');
+    if before_parenthesis.is_some_and(|before| !before.ends_with(is_name_part)) {
+        return false;
+    }
+
+    let follows_parenthesis = before_parenthesis.is_some();
     apply_within(&text[extent.range()], extent, edits).is_some_and(|code| {
         let may_double_parentheses = follows_parenthesis && code.starts_with('(');
         !may_double_parentheses
@@ -130,6 +142,56 @@ fn without_surplus_parentheses(text: &str, target: Span, edits: &[Edit]) -> Opti
     let code = apply_within(&text[target.range()], target, edits)?;
     let content = code.strip_circumfix('(', ')')?;
     expression(&code)?.is_parenthesis().then(|| Edit::replace(target, content))
+}
+
+/// Checks whether `outer` is a pair of parentheses that only grouped the operation at `target`, and the `edits` leave
+/// a single term like `a.b`, `f(a)`, or `!a` in it.
+fn are_parentheses_left_over(
+    text: &str,
+    outer: &ExpressionPlace,
+    target: &ExpressionPlace,
+    edits: &[Edit],
+) -> bool {
+    // In `{ (a) = 1 }`, they make the key a reference.
+    if outer.form != Form::Parentheses
+        || target.form != Form::Operation
+        || outer.delimiters == Some(Delimiters::Key)
+    {
+        return false;
+    }
+
+    // They can also hold comments and newlines, or keep the term apart: `if(a)`, `(a)-1`, `(a[*].b)[0]`.
+    let (before, after) = (&text[..outer.span.start as usize], &text[outer.span.end as usize..]);
+    let content = text[outer.span.range()].strip_circumfix('(', ')').unwrap_or_default();
+    if content.trim_matches(' ') != &text[target.span.range()]
+        || before.ends_with(is_name_part)
+        || after.starts_with(is_name_part)
+        || after.trim_start().starts_with(['.', '['])
+    {
+        return false;
+    }
+
+    let Some(code) = apply_within(&text[target.span.range()], target.span, edits) else {
+        return false;
+    };
+    // `[for]` would start a loop.
+    let is_plain = !code.contains(['\n', '#'])
+        && !code.starts_with(['/', '-', '{', '('])
+        && !code.contains("//")
+        && code.split(|c| !is_name_part(c)).next() != Some("for");
+    is_plain && expression(&code).is_some_and(|term| !term.is_binary_op() && !term.is_conditional())
+}
+
+/// Extends the `edits` of the expression at `target` so that they also delete the `parentheses` around it.
+fn remove_parentheses(edits: &mut Vec<Edit>, parentheses: Span, target: Span) {
+    match edits.iter_mut().find(|edit| edit.span.start == target.start) {
+        Some(first) => first.span.start = parentheses.start,
+        None => edits.insert(0, Edit::delete(Span { end: target.start, ..parentheses })),
+    }
+    match edits.iter_mut().rfind(|edit| edit.span.end == target.end) {
+        Some(last) => last.span.end = parentheses.end,
+        None => edits.push(Edit::delete(Span { start: target.end, ..parentheses })),
+    }
 }
 
 /// Checks whether the text alone shows that `span` is a whole value, argument, or element.
@@ -179,10 +241,33 @@ struct ValueOutline {
 struct ExpressionPlace {
     /// Its span in the file.
     span: Span,
-    is_template: bool,
+    form: Form,
     delimiters: Option<Delimiters>,
     /// The index of the expression around it.
     parent: Option<usize>,
+}
+
+/// The kinds of expressions that the check tells apart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Template,
+    Parentheses,
+    /// An operator with its operands, or a conditional.
+    Operation,
+    Other,
+}
+
+impl Form {
+    const fn of(expression: &Expression) -> Self {
+        match expression {
+            Expression::StringTemplate(_) | Expression::HeredocTemplate(_) => Self::Template,
+            Expression::Parenthesis(_) => Self::Parentheses,
+            Expression::UnaryOp(_) | Expression::BinaryOp(_) | Expression::Conditional(_) => {
+                Self::Operation
+            }
+            _ => Self::Other,
+        }
+    }
 }
 
 impl ValueOutline {
@@ -229,17 +314,18 @@ impl Visit for OutlineBuilder<'_> {
 
     fn visit_expr(&mut self, node: &Expression) {
         let span = self.tree.span_of(node);
-        let is_template = node.is_string_template() || node.is_heredoc_template();
+        let form = Form::of(node);
         let Self { parent, delimiters, .. } = *self;
 
         // A node without a span would disturb the order.
         if !span.is_empty() {
             self.parent = Some(self.expressions.len());
-            self.expressions.push(ExpressionPlace { span, is_template, delimiters, parent });
+            self.expressions.push(ExpressionPlace { span, form, delimiters, parent });
         }
 
-        let has_brackets =
-            is_template || node.is_array() || node.is_func_call() || node.is_parenthesis();
+        let has_brackets = matches!(form, Form::Template | Form::Parentheses)
+            || node.is_array()
+            || node.is_func_call();
         self.delimiters = has_brackets.then_some(Delimiters::Brackets);
         visit::visit_expr(self, node);
         (self.parent, self.delimiters) = (parent, delimiters);

@@ -18,6 +18,8 @@ pub(crate) enum FixHazard {
     NeedsDependencies,
     #[error("a sensitive element has to make the whole result sensitive")]
     SensitivePart,
+    #[error("the value's type turns out to be different during a plan")]
+    UnsettledType,
     #[error("you rely on them to get a Boolean that is not `null`")]
     NeedsNegation,
     #[error("you rely on the conversion to a string")]

@@ -14,7 +14,7 @@
 //! ```
 
 use super::lexer::lex;
-use super::secret_names::{has_ending_of_secret, is_named_like_secret};
+use super::secret_names::{has_ending_of_secret, is_name_of_pair, is_named_like_secret};
 use super::token::{Token, TokenKind};
 use crate::diagnostic::HIDDEN;
 use crate::diagnostic::edit::{Edit, apply};
@@ -129,7 +129,7 @@ fn quotations_beside<'t>(
     spans
 }
 
-/// Returns the offset of each `=` or `:` that follows a secret's name.
+/// Returns the offset of each `=` or `:` that follows a secret's name, or the `value` of a pair with such a name.
 fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
     memchr::memchr2_iter(b'=', b':', text.as_bytes()).filter(|&separator| {
         let (before, rest) = text.split_at(separator);
@@ -146,8 +146,21 @@ fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
         // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
         let is_key =
             || rest.starts_with('=') || !before.trim_suffix(name_at_end(before)).ends_with('=');
-        has_ending_of_secret(before) && is_named_like_secret(name_at_end(before)) && is_key()
+        (has_ending_of_secret(before) && is_named_like_secret(name_at_end(before)) && is_key())
+            || before.strip_suffix("value").is_some_and(ends_with_name_of_pair)
     })
+}
+
+/// Checks whether a `text` in YAML or JSON ends with an entry like `name: DB_PASSWORD`.
+fn ends_with_name_of_pair(text: &str) -> bool {
+    let is_filler = |c: char| c.is_ascii_whitespace() || matches!(c, '"' | '\'' | '\\' | ',');
+
+    let entry = text.trim_end_matches(is_filler).trim_suffix("\\n").trim_end_matches(is_filler);
+    let name = name_at_end(entry);
+    let key = entry.trim_suffix(name).trim_end_matches(is_filler).strip_suffix(':');
+    entry.len() < text.len()
+        && is_named_like_secret(name)
+        && key.is_some_and(|key| is_name_of_pair(name_at_end(key.trim_end_matches(is_filler))))
 }
 
 /// Returns a `text` without the quote that it ends with, which may be escaped.
@@ -176,8 +189,12 @@ fn assigned_credentials(
             continue;
         }
 
-        let (before, rest) = (&text[..separator], &text[separator + 1..]);
+        let before = &text[..separator];
         let is_colon = text.as_bytes()[separator] == b':';
+        let separator =
+            separator + if is_colon { anchor_length(&text[separator + 1..]) } else { 0 };
+        let rest = &text[separator + 1..];
+
         let lines = if is_colon { block_scalar(before, rest) } else { Vec::new() };
         if !lines.is_empty() && surroundings(separator) == Surroundings::Text {
             searched_end = separator + 1 + lines[lines.len() - 1].end as usize;
@@ -211,6 +228,16 @@ fn assigned_credentials(
         spans.extend(parts.into_iter().map(|part| part.shifted(separator as u32 + 1)));
     }
     spans
+}
+
+/// Returns the length of the YAML anchor in ` &pw hunter2`, with the space before it, or 0 if no value follows one.
+fn anchor_length(rest: &str) -> usize {
+    let Some(anchor) = rest.trim_start_matches(' ').strip_prefix('&') else { return 0 };
+    let after = anchor.trim_start_matches(|c| u8::try_from(c).is_ok_and(is_ascii_name_part));
+
+    let has_value =
+        after.starts_with(' ') && !after.trim_start_matches(' ').starts_with(['#', '\r', '\n']);
+    if has_value { rest.len() - after.len() } else { 0 }
 }
 
 /// Checks whether the name at the end of a text starts a string, or follows `?`, `&`, or `;`.

@@ -21,11 +21,14 @@ use crate::text::is_ascii_name_part;
 use foldhash::HashSet;
 use std::cell::OnceCell;
 
-/// The functions whose result may contain an argument or its elements as they are, with the position of the first such argument.
-const PASSING_FUNCTIONS: [(&str, usize); 12] = [
+/// The functions whose result may reveal an argument or its elements, with the position of the first such argument.
+const PASSING_FUNCTIONS: [(&str, usize); 18] = [
+    ("base64decode", 0),
+    ("base64encode", 0),
+    ("chomp", 0),
     ("coalesce", 0),
     ("concat", 0),
-    ("format", 1),
+    ("format", 0),
     ("get_env", 1),
     ("join", 1),
     ("lookup", 2),
@@ -34,7 +37,10 @@ const PASSING_FUNCTIONS: [(&str, usize); 12] = [
     ("tolist", 0),
     ("tomap", 0),
     ("toset", 0),
+    ("tostring", 0),
+    ("trimspace", 0),
     ("try", 0),
+    ("urlencode", 0),
 ];
 
 /// What the outer objects of a text stand for.
@@ -242,7 +248,7 @@ impl StringSearch<'_> {
 
     /// Adds the strings and records the maps that the value at `position` consists of: `"a"`, `["a", "b"]`,
     /// `c ? "a" : "b"`, `[for x in c : "a"]`, or `coalesce(c, "a")`. Strings in an index or in other calls are names, as in
-    /// `var.tokens["ci"]` and `env("TOKEN")`.
+    /// `var.tokens["ci"]` and `env("TOKEN")`, but the calls inside those calls are searched.
     fn add_strings(&mut self, mut position: usize, body: BodyKind) {
         use TokenKind::{
             Colon, Comma, Equal, Identifier, OpenBrace, OpenBracket, OpenHeredoc, OpenParen,
@@ -252,8 +258,9 @@ impl StringSearch<'_> {
         let mut starts_value = true;
         // The conditions and loops whose `:` is still to come.
         let mut expected_colons = 0;
-        // For each open list, loop, or call, the number of elements to skip before those that are passed on.
-        let mut skipped_elements: Vec<usize> = Vec::new();
+        // For each open list, loop, or call, the number of elements to skip before those that are passed on. It's
+        // `None` for a function that isn't known to pass any on.
+        let mut skipped_elements: Vec<Option<usize>> = Vec::new();
 
         while let tokens @ [token, ..] = &self.tokens[position..] {
             let mut length = 1;
@@ -262,21 +269,21 @@ impl StringSearch<'_> {
                 OpenBrace | OpenBracket
                     if starts_value && let Some(parts) = LoopParts::find(tokens, self.text) =>
                 {
-                    skipped_elements.push(0);
+                    skipped_elements.push(Some(0));
                     length = if parts.yields_element { parts.collection } else { parts.result };
                     expected_colons += usize::from(parts.yields_element);
                 }
-                OpenParen | OpenBracket if starts_value => skipped_elements.push(0),
-                Identifier if starts_value => match first_passed_argument(tokens, self.text) {
-                    Some(argument) => {
-                        skipped_elements.push(argument);
-                        length = 2;
-                    }
-                    None => starts_next_value = false,
-                },
+                OpenParen | OpenBracket if starts_value => skipped_elements.push(Some(0)),
+                Identifier
+                    if (starts_value || skipped_elements.last() == Some(&None))
+                        && starts_call_with_values(tokens, self.text) =>
+                {
+                    skipped_elements.push(first_passed_argument(tokens, self.text));
+                    length = 2;
+                }
                 Comma => {
                     let Some(skipped) = skipped_elements.last_mut() else { return };
-                    *skipped = skipped.saturating_sub(1);
+                    *skipped = skipped.map(|count| count.saturating_sub(1));
                 }
                 Question => expected_colons += 1,
                 Colon if expected_colons > 0 => expected_colons -= 1,
@@ -293,7 +300,10 @@ impl StringSearch<'_> {
 
             let part = &tokens[..length];
             if starts_value {
-                if matches!(token.kind, OpenQuote | OpenHeredoc) && part.iter().any(is_text) {
+                if matches!(token.kind, OpenQuote | OpenHeredoc)
+                    && part.iter().any(is_text)
+                    && !is_quoted_bool(&self.text[span_of(part).range()])
+                {
                     self.spans.push(span_of(part));
                 } else if is_map(part, self.text) && !matches!(body, BodyKind::Labels(_)) {
                     self.secret_maps.insert(position);
@@ -302,9 +312,20 @@ impl StringSearch<'_> {
 
             position += length;
             starts_value =
-                starts_next_value && skipped_elements.last().is_none_or(|count| *count == 0);
+                starts_next_value && skipped_elements.last().is_none_or(|count| *count == Some(0));
         }
     }
+}
+
+/// Checks for a setting like `secret = "true"` whose value is at `value`.
+pub(crate) fn is_flag_named_like_secret(text: &str, value: Span) -> bool {
+    let before = text[..value.start as usize].trim_ascii_end();
+    is_quoted_bool(&text[value.range()])
+        && before.strip_suffix('=').is_some_and(may_end_with_secret_name)
+}
+
+fn is_quoted_bool(code: &str) -> bool {
+    matches!(code, "\"true\"" | "\"false\"")
 }
 
 const fn is_text(token: &Token) -> bool {
@@ -348,12 +369,38 @@ fn word_as_value(tokens: &[Token], text: &str) -> Option<Token> {
     if is_whole_value { lone_words(tokens.get(..1)?, text).pop() } else { None }
 }
 
-/// Returns the position of the first argument that the call at the start of `tokens` may return as it is.
+/// Checks whether `tokens` start with a call, unless its argument only says where to read a value, as in `file(…)`.
+fn starts_call_with_values(tokens: &[Token], text: &str) -> bool {
+    let [name, open, ..] = tokens else { return false };
+    let name = name.text(text);
+    open.kind == TokenKind::OpenParen && name != "env" && !name.contains("file")
+}
+
+/// Returns the position of the first argument that the call at the start of `tokens` may reveal.
 fn first_passed_argument(tokens: &[Token], text: &str) -> Option<usize> {
-    let [name, open, ..] = tokens else { return None };
-    let (_, position) =
-        PASSING_FUNCTIONS.iter().find(|(function, _)| *function == name.text(text))?;
-    (open.kind == TokenKind::OpenParen).then_some(*position)
+    let name = tokens.first()?.text(text);
+    if name == "format"
+        && let [_, _, _, pattern, quote, ..] = tokens
+        && quote.kind == TokenKind::CloseQuote
+        && has_only_verbs(pattern.text(text))
+    {
+        return Some(1);
+    }
+
+    let (_, position) = PASSING_FUNCTIONS.iter().find(|(function, _)| *function == name)?;
+    Some(*position)
+}
+
+/// Checks whether a pattern of `format`, like `%s:%05d`, has no letters or digits outside its verbs.
+fn has_only_verbs(pattern: &str) -> bool {
+    let is_flag = |c: char| c.is_ascii_digit() || "#+-.[]".contains(c);
+
+    let mut parts = pattern.split('%');
+    let start = parts.next();
+    let after_verbs = parts.map(|part| {
+        part.trim_start_matches(is_flag).strip_prefix(['d', 'q', 's', 'v']).unwrap_or(part)
+    });
+    start.into_iter().chain(after_verbs).all(|part| !part.contains(char::is_alphanumeric))
 }
 
 /// Checks whether the text before a separator ends with a secret's name, or with a comment that may follow one.

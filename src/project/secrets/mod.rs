@@ -44,7 +44,9 @@ use crate::syntax::markdown::MarkdownFile;
 use crate::syntax::misquoted::{add_possible_rests, with_attached_comment};
 use crate::syntax::named_values::{literal_arguments, revealing_values_in_broken};
 use crate::syntax::secret_names::{defaults_in_type, is_named_like_secret};
-use crate::syntax::secret_strings::{OuterObjects, strings_named_like_secrets};
+use crate::syntax::secret_strings::{
+    OuterObjects, is_flag_named_like_secret, strings_named_like_secrets,
+};
 use crate::text::is_name_part;
 use parts::revealing_parts;
 use std::cell::LazyCell;
@@ -185,8 +187,8 @@ impl SecretValues {
     /// Returns the spans in `text` that output has to mask, in no particular order.
     fn hidden_parts(&self, text: &str, is_secret: &dyn Fn(&str) -> bool) -> Vec<Span> {
         let mut parts = self.hidden_whole.clone();
-        parts
-            .extend(self.in_code.iter().flat_map(|value| revealing_parts(text, *value, is_secret)));
+        let in_code = self.in_code.iter().filter(|value| !is_flag_named_like_secret(text, **value));
+        parts.extend(in_code.flat_map(|value| revealing_parts(text, *value, is_secret)));
         parts.into_iter().map(|part| with_attached_comment(text, part)).collect()
     }
 }

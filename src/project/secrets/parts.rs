@@ -128,6 +128,13 @@ impl PartFinder<'_> {
             Expression::FuncCall(call) if takes_path(call) => {
                 self.visible.extend(call.args.get(0).and_then(span_of));
             }
+            // The second argument selects an element, like an index.
+            Expression::FuncCall(call)
+                if !is_constant && is_call_of(call, &["element", "lookup"]) =>
+            {
+                let selector = call.args.get(1).filter(|it| is_template_or_number(it));
+                self.visible.extend(selector.and_then(span_of));
+            }
             Expression::Object(object) => {
                 for (key, item) in object {
                     match key {

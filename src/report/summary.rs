@@ -58,7 +58,7 @@ impl Counts {
     }
 
     /// Refers to `count` of the diagnostics.
-    fn share(self, count: usize) -> String {
+    pub(crate) fn share(self, count: usize) -> String {
         match self.errors + self.warnings {
             1 => "it".to_owned(),
             total if total == count => "all of them".to_owned(),

@@ -9,6 +9,7 @@ use crate::cli::output::progress::with_progress;
 use crate::cli::status::Status;
 use crate::diagnostic::Level;
 use crate::project::{Conflict, Migrated, Overrides, Project};
+use crate::quoting::path_for_shell;
 use crate::report::{Counts, Format, ReportedFile, Reporter, UncheckedParts, omissions};
 use crate::source::file_types::{FileType, Semantics};
 use crate::text::{PathText, counted};
@@ -86,18 +87,34 @@ fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
         status = status.max(Status::Diagnostics);
     }
 
-    let error_count = report_remaining_errors(&mut project, output);
+    let counts = report_remaining_errors(&mut project, output);
     if args.show_all {
         let not_checked =
             UncheckedParts { omissions: &project.omissions(), ..UncheckedParts::default() };
         output.print_error(&omissions::footer(not_checked, args.show_all));
     }
-    if error_count == 0 {
+    if counts.errors == 0 {
         output.print_error(&format!("{summary}\n"));
         return status;
     }
-    output.print_error(&format!("{summary}; {} to fix by hand\n", counted(error_count, "error")));
+    output.print_error(&format!("{summary}; {}\n", describe_errors(counts, &args.paths)));
     status.max(Status::Diagnostics)
+}
+
+/// Counts the remaining errors, and names the command that fixes any of them in the `paths` of the run.
+fn describe_errors(counts: Counts, paths: &[PathBuf]) -> String {
+    let errors = counted(counts.errors, "error");
+    let fixable = counts.fixable + counts.unsafely_fixable;
+    if fixable == 0 {
+        return format!("{errors} to fix by hand");
+    }
+
+    let mut command = vec!["rf lint --fix".to_owned()];
+    if counts.unsafely_fixable > 0 {
+        command.push("--unsafe-fixes".to_owned());
+    }
+    command.extend(paths.iter().map(|path| path_for_shell(&path.with_slashes())));
+    format!("{errors} left; `{}` would fix {}", command.join(" "), counts.share(fixable))
 }
 
 /// Points a user who only has Terraform files to the command that migrates these.
@@ -148,7 +165,7 @@ fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut CommandO
 }
 
 /// Reports the errors that remain, and counts them.
-fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) -> usize {
+fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) -> Counts {
     project.check();
 
     let mut reporter = Reporter::new(Format::Text, output.error_style());
@@ -160,5 +177,5 @@ fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) ->
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }
-    counts.errors
+    counts
 }

@@ -10,6 +10,7 @@
 
 use super::LinkedRule;
 use crate::diagnostic::edit::Fix;
+use crate::languages::rootform::evidence::DialectProviders;
 use crate::syntax::document::Document;
 use crate::syntax::edit::{NewItems, Spacing};
 use crate::text::listed;
@@ -21,14 +22,17 @@ pub(super) fn add_blocks(
     linked: &LinkedRule<'_>,
     missing: &[&str],
     document: Document<'_>,
+    providers: &DialectProviders,
 ) -> Option<Fix> {
-    // If no link has a `by`, nothing shows which attributes the blocks need.
-    if linked.compared_attributes.is_empty() {
+    let mut attributes: Vec<&str> = linked.compared_attributes.iter().copied().collect();
+    attributes.retain(|attribute| !providers.lacks(linked.rule, attribute));
+
+    // If no link has a valid `by`, nothing shows which attributes the blocks need.
+    if attributes.is_empty() {
         return None;
     }
     let as_attribute = linked.rule.concept_span?;
 
-    let attributes: Vec<&str> = linked.compared_attributes.iter().copied().collect();
     let attribute = document.attribute_code("attributes", &list_of_strings(&attributes));
     let blocks = missing.iter().map(|block_type| document.block_code(block_type, &attribute));
     let edits =

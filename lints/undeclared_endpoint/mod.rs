@@ -70,7 +70,8 @@ struct LinkedRule<'a> {
     file: FileId,
     /// The link that the diagnostic points to.
     first_link: Emitted<'a>,
-    /// The attributes that the links to the rule compare: `id` for `by = target.id`.
+    /// The attributes that the links to the rule compare: `id` for `by = target.id`. Those that `undeclared-identity`
+    /// reports are omitted.
     compared_attributes: BTreeSet<&'a str>,
     has_link_with_match: bool,
     /// Whether another lint already reports a missing block, at one of the links.
@@ -83,9 +84,14 @@ fn linked_rules(root: &Root) -> impl Iterator<Item = LinkedRule<'_>> {
     let mut rules_by_position = BTreeMap::new();
 
     for target in root.link_targets() {
-        let attributes = compared_attributes(&target);
+        let mut attributes = compared_attributes(&target);
         let has_link_with_match = target.links.iter().any(|emitted| emitted.link.by.is_some());
         let is_covered = is_covered_by_other_lint(&target, &attributes);
+        if target.is_own
+            && let Some(declared) = root.identity_attributes(target.to)
+        {
+            attributes.retain(|attribute| declared.binary_search(attribute).is_ok());
+        }
 
         for &(file, rule) in &target.rules {
             let linked =
@@ -161,6 +167,8 @@ fn undeclared_endpoint(
         .related_at(locate(link_file, link.header, linked.file, context.texts), "link to this rule")
         .help(help)
         .fix_if_any(
-            parsed.document().and_then(|document| fix::add_blocks(linked, &missing, document)),
+            parsed.document().and_then(|document| {
+                fix::add_blocks(linked, &missing, document, context.providers)
+            }),
         )
 }

@@ -146,9 +146,10 @@ fn diagnose(
     let mut diagnostic =
         messages::undeclared(path.span, &path.name, &description, &targets.attributes);
 
-    // The fix needs a single target that has no `identity` block yet.
+    // The fix needs a single target that has no `identity` block yet, and whose type may have the attribute.
     if let [(target_file, rule)] = targets.rules[..]
         && rule.identity.is_none()
+        && !context.providers.lacks(rule, &path.name)
         && let Some(help) = &diagnostic.help
         && let Some(edits) =
             insert_identity(&(context.parsed)(target_file), rule.header, &path.name)

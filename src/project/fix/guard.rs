@@ -10,7 +10,9 @@ use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::languages::rootform::analyzer::has_unread_concept;
 use crate::lint::{is_error, is_syntax_error};
+use crate::lints::undeclared_identity;
 use crate::messages::legacy_syntax;
 use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
@@ -31,6 +33,8 @@ pub(super) struct FixGuard {
     unsafe_fixes: Option<UnsafeFixes>,
     /// The units in which the round [uncovers code](PendingFile::uncovers_code).
     repaired_units: HashSet<PathBuf>,
+    /// The Rootform source roots that have an invalid `as` before the round.
+    roots_with_unread_concept: HashSet<PathBuf>,
 }
 
 /// The files with unsafe fixes, which can break other units too.
@@ -93,11 +97,18 @@ impl FixGuard {
 
         let mut units = WatchedUnits::new();
         let mut units_by_unsafe_file = BTreeMap::new();
+        let mut roots_with_unread_concept = HashSet::default();
         for pending in round {
             let file = &project.files[pending.file];
             watch_unit_of(file, &mut units, files);
             if pending.has_unsafe_fix {
                 units_by_unsafe_file.insert(file.key.to_path_buf(), file.unit_or_self().to_owned());
+            }
+            if file.entry.file_type.semantics() == Semantics::Rootform
+                && let Some(root) = file.unit()
+                && has_unread_concept(root, files)
+            {
+                roots_with_unread_concept.insert(root.to_owned());
             }
         }
 
@@ -110,7 +121,7 @@ impl FixGuard {
             .filter(|pending| pending.uncovers_code)
             .map(|pending| pending.unit.clone())
             .collect();
-        Self { units, errors_before, unsafe_fixes, repaired_units }
+        Self { units, errors_before, unsafe_fixes, repaired_units, roots_with_unread_concept }
     }
 
     /// Compares the current errors with the errors before the round.
@@ -134,7 +145,7 @@ impl FixGuard {
                 && after.iter().all(|error| {
                     error.diagnostic.as_ref().is_some_and(|found| !is_syntax_error(found))
                 });
-            if is_uncovered || self.is_revealed(&key) {
+            if is_uncovered || self.is_revealed(&key) || self.was_hidden_by_concept(&key, project) {
                 continue;
             }
 
@@ -160,6 +171,18 @@ impl FixGuard {
                 is_syntax_error(diagnostic) || diagnostic.lint == legacy_syntax::NAME
             })
         })
+    }
+
+    /// Checks for the counter of `undeclared-identity` in a root whose last invalid `as` the round has fixed. Until
+    /// then, that lint skips all links to concepts.
+    fn was_hidden_by_concept(
+        &self,
+        UnitCounter { unit, counter }: &UnitCounter,
+        project: &Project,
+    ) -> bool {
+        *counter == ErrorCounter::Errors(undeclared_identity::NAME)
+            && self.roots_with_unread_concept.contains(unit)
+            && !has_unread_concept(unit, project.workspace.files())
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.

@@ -13,12 +13,12 @@ use super::scope::DialectScope;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::facts::RootQuestion;
-use crate::languages::rootform::built_in_dialects::BUILT_IN_DIALECTS;
+use crate::languages::rootform::built_in_dialects::{BUILT_IN_DIALECTS, BuiltInDialect};
 use crate::languages::rootform::builtins;
 use crate::languages::rootform::evidence::{DialectProviders, advise_on_path};
 use crate::languages::rootform::root::{Finding, Key, QualifiedName, Root, RootKind};
 use crate::languages::rootform::typing::{SymbolKind, as_json};
-use crate::messages::unqualified_reference::unqualified;
+use crate::messages::unqualified_reference::{help, unqualified};
 use crate::text::listed;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -111,7 +111,8 @@ fn identity_lacks(to: &Key, attribute: &str, dialect: &Root) -> bool {
     !is_unknown && !declared.contains(&attribute)
 }
 
-/// Adds the fix for a reference without its owner, if only one dialect defines the symbol.
+/// Adds the fix for a reference without its owner, if only one dialect defines the symbol. Otherwise, the help names
+/// the dialects that do.
 fn advise_on_owner(
     diagnostic: &mut Diagnostic,
     kind_word: &str,
@@ -122,14 +123,39 @@ fn advise_on_owner(
     let Some(kind) = SymbolKind::from_word(kind_word) else { return };
     let owners = Vec::from_iter(defining_dialects(kind, name, path, files).unwrap_or_default());
 
-    let owner = match &owners[..] {
-        // There is no fix if both a dialect and `rf` define the symbol.
-        [_, ..] if kind.built_in().contains(&name) => None,
-        // The author may mean a dialect that is not in the repository, such as a built-in dialect.
-        [owner] if !file_index(path, files).may_exclude(owner) => Some(owner.as_str()),
-        _ => return,
-    };
-    *diagnostic = unqualified(diagnostic.span, &format!("{kind_word}.{name}"), owner);
+    let (span, reference) = (diagnostic.span, format!("{kind_word}.{name}"));
+    let index = file_index(path, files);
+    let is_in_rf = kind.built_in().contains(&name);
+
+    match &owners[..] {
+        // The draft has the fix that adds `rf`.
+        [] if is_in_rf => return,
+        // If the policy excludes it, the author may mean a dialect that is not in the repository.
+        [owner] if !is_in_rf && !index.excludes(owner, span) => {
+            *diagnostic = unqualified(span, &reference, Some(owner));
+            return;
+        }
+        _ => {}
+    }
+
+    let mut examples = Vec::from_iter(is_in_rf.then_some(builtins::OWNER));
+    examples.extend(owners.iter().map(String::as_str));
+    let built_in = selected_built_in_dialects(path, files).into_iter();
+    examples.extend(built_in.filter(|it| it.root().names.defines(kind, name)).map(|it| it.name));
+
+    let is_allowed = |owner: &&str| *owner == builtins::OWNER || !index.excludes(owner, span);
+    if examples.iter().any(is_allowed) {
+        examples.retain(is_allowed);
+    }
+    *diagnostic = unqualified(span, &reference, None).help(help(&reference, &examples));
+}
+
+/// Returns the built-in dialects that a policy in the file at `path` can refer to.
+fn selected_built_in_dialects(path: &Path, files: Files<'_>) -> Vec<&'static BuiltInDialect> {
+    let available = DialectSet::available(path, files);
+    let lock = DialectScope::first_of(path, files).lock();
+    let is_selected = |name| !lock.deselects(name) && !available.contains(name);
+    BUILT_IN_DIALECTS.iter().filter(|dialect| is_selected(dialect.name)).collect()
 }
 
 /// Returns the help that names the rules for a resource type, if any dialect has one.
@@ -140,16 +166,11 @@ fn help_for_type(type_name: &str, path: &Path, files: Files<'_>) -> Option<Strin
         names.extend(rules.map(|rule| QualifiedName::of_rule(owner, &rule.name.name).to_string()));
     };
 
-    let available = DialectSet::available(path, files);
-    for (owner, directory) in available.named_roots() {
+    for (owner, directory) in DialectSet::available(path, files).named_roots() {
         add_rules(owner, &files.get::<SourceRoot>(directory).root);
     }
-
-    let lock = DialectScope::first_of(path, files).lock();
-    for dialect in &BUILT_IN_DIALECTS {
-        if !lock.deselects(dialect.name) && !available.contains(dialect.name) {
-            add_rules(dialect.name, dialect.root());
-        }
+    for dialect in selected_built_in_dialects(path, files) {
+        add_rules(dialect.name, dialect.root());
     }
 
     let names = Vec::from_iter(names);

@@ -49,6 +49,11 @@ use std::sync::Arc;
 /// The file next to the manifest of a dialect that describes how it is drawn.
 const PRESENTATION: &str = "presentation.json";
 
+/// Checks whether a rule in the source root in `directory` has an invalid `as`. The rules of its concepts are then unknown.
+pub(crate) fn has_unread_concept(directory: &Path, files: Files<'_>) -> bool {
+    files.get::<SourceRoot>(directory).root.names.unread_concept
+}
+
 /// The analyzer for Rootform, whose units are the directories of source roots.
 #[derive(Default)]
 pub(crate) struct Rootform;

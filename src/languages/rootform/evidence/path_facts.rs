@@ -36,4 +36,15 @@ impl DialectProviders {
         }
         Some(facts)
     }
+
+    /// Checks whether the current schemas have the type that `rule` matches, but none of them has `path` in it.
+    pub(crate) fn lacks(&self, rule: &RuleIndex, path: &str) -> bool {
+        let Some(matching) = &rule.matching else { return false };
+        let Some(kind) = type_kind(Some(&matching.kind)) else { return false };
+
+        let definitions = self.definitions(kind, &matching.of_type);
+        !definitions.is_empty()
+            && !self.is_outdated(&matching.of_type)
+            && definitions.iter().all(|definition| follow(&definition.schema, path).is_err())
+    }
 }

@@ -186,9 +186,10 @@ impl FileIndex {
             || self.policies.iter().any(|policy| !policy.has_valid_target)
     }
 
-    /// Checks whether a target in the file has a list of `dialects` without `owner`.
-    pub(crate) fn may_exclude(&self, owner: &str) -> bool {
-        self.policies.iter().any(|policy| !policy.allows(owner))
+    /// Checks whether the policy around `span` has a list of `dialects` without `owner`.
+    pub(crate) fn excludes(&self, owner: &str, span: Span) -> bool {
+        let policy = self.policies.iter().rfind(|policy| policy.header.start <= span.start);
+        policy.is_some_and(|policy| !policy.allows(owner))
     }
 
     fn add_rule(&mut self, rule: &Rule) {

@@ -36,7 +36,7 @@ pub(crate) struct Names {
     /// Labels of unknown or misplaced blocks, which may be definitions of any kind.
     of_unknown_kind: HashSet<Box<str>>,
     /// Whether some rule has an invalid `as`.
-    pub(super) unread_concept: bool,
+    pub(crate) unread_concept: bool,
     /// The first rule with each name.
     rules: HashMap<Box<str>, RuleId>,
 }

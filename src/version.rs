@@ -50,6 +50,10 @@ impl Version {
         Some((version, numbers.len()))
     }
 
+    pub(crate) const fn new(major: u64, minor: u64, patch: u64) -> Self {
+        Self { major, minor, patch, prerelease: String::new() }
+    }
+
     /// Returns the first release of a major version, such as `6.0.0`.
     pub(crate) fn start_of(major: u64) -> Self {
         Self { major, ..Self::default() }
@@ -109,7 +113,7 @@ impl fmt::Display for Version {
     }
 }
 
-/// A version without its patch number, such as 1.5. Patches add no features.
+/// A version without its patch number, such as 1.5. Patches rarely add features.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct MinorRelease {
     major: u64,
@@ -260,6 +264,16 @@ impl VersionConstraint {
         Self { clauses: vec![clause] }
     }
 
+    /// Returns the constraint that allows a version and its later patches.
+    pub(crate) fn patches_of(version: &Version) -> Self {
+        let clause = VersionClause {
+            operator: VersionOperator::Pessimistic,
+            version: version.clone(),
+            precision: 3,
+        };
+        Self { clauses: vec![clause] }
+    }
+
     /// Parses clauses that are separated by commas. The error is the first invalid clause.
     pub(crate) fn parse(text: &str) -> Result<Self, &str> {
         let mut clauses = Vec::new();
@@ -316,6 +330,11 @@ impl VersionConstraint {
     /// Checks whether it only allows versions before `release`.
     pub(crate) fn is_before(&self, release: MinorRelease) -> bool {
         self.clauses.iter().any(|clause| clause.is_before(release))
+    }
+
+    /// Like [`Self::is_before`], for a tool that also changes in patches.
+    pub(crate) fn is_before_patch(&self, version: &Version) -> bool {
+        self.lowest_from(version).is_none() && !self.is_contradictory()
     }
 
     /// Checks whether it is certain that no version is allowed.

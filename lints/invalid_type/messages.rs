@@ -155,7 +155,11 @@ pub(crate) fn optional_in_nomad(span: Span) -> Diagnostic {
 }
 
 /// Reports `optional(…)` in a template that allows releases of Packer without it.
-pub(crate) fn optional_in_old_packer(span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, "optional attributes need Packer 1.16")
-        .help("set `required_version = \">= 1.16\"`, or remove `optional`")
+pub(crate) fn optional_in_old_packer(span: Span, is_pinned: bool) -> Diagnostic {
+    let help = if is_pinned {
+        "pin Packer 1.16 or later, or remove `optional`"
+    } else {
+        "set `required_version = \">= 1.16\"`, or remove `optional`"
+    };
+    Diagnostic::new(NAME, span, "optional attributes need Packer 1.16").help(help)
 }

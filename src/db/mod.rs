@@ -28,6 +28,7 @@ mod symlinks;
 #[cfg(test)]
 mod tests;
 mod tree;
+mod version_files;
 mod watch;
 
 pub(crate) use all_entries::AllEntries;
@@ -40,6 +41,7 @@ pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
 pub(crate) use requests::RequestedFile;
 pub(crate) use tree::RepositoryTree;
+pub(crate) use version_files::{VersionFiles, VersionRequest};
 pub(crate) use watch::FileStamps;
 
 use crate::config::{Config, ConfigFinder};

@@ -153,7 +153,7 @@ impl ToolRules for PackerRules {
     }
 
     fn allowed_versions(&self, paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
-        requirements::required_version(paths, files)
+        requirements::allowed_releases(paths, files)
     }
 
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {

@@ -10,7 +10,7 @@
 //! }
 //! ```
 
-use crate::db::{Files, ParsedFile};
+use crate::db::{Files, ParsedFile, VersionFiles, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::table_checker::{TableChecker, TableItem, final_text};
 use crate::messages::{
@@ -29,11 +29,13 @@ const FIRST_WITH_OPTIONAL: MinorRelease = MinorRelease::new(1, 16);
 pub(super) fn check(checker: &mut TableChecker<'_>) {
     let unit = checker.unit;
 
-    let versions = required_version(unit.paths, checker.files);
+    let versions = allowed_releases(unit.paths, checker.files);
     if !versions.is_at_least(FIRST_WITH_OPTIONAL) {
         let severity = Severity::error_if(versions.is_before(FIRST_WITH_OPTIONAL));
-        checker
-            .reject_optional(|span| invalid_type::optional_in_old_packer(span).at_most(severity));
+        let is_pinned = pinned_releases(unit.paths, checker.files).is_some();
+        checker.reject_optional(|span| {
+            invalid_type::optional_in_old_packer(span, is_pinned).at_most(severity)
+        });
     }
 
     for version in unit.select("packer.required_version") {
@@ -44,8 +46,23 @@ pub(super) fn check(checker: &mut TableChecker<'_>) {
     }
 }
 
+/// Returns the releases of Packer that may run these files, by their `required_version` and a file like `mise.toml`.
+pub(super) fn allowed_releases(paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+    let mut allowed = required_version(paths, files);
+    allowed.clauses.extend(pinned_releases(paths, files).into_iter().flat_map(|pin| pin.clauses));
+    allowed
+}
+
+/// Returns the releases that a version manager may select for the directory of these files.
+fn pinned_releases(paths: &[PathBuf], files: Files<'_>) -> Option<VersionConstraint> {
+    files
+        .ancestors(parent(paths.first()?))
+        .find_map(|directory| VersionFiles::of(directory, files)?.request("packer"))?
+        .allowed_releases()
+}
+
 /// Returns the versions of Packer that all of these files allow.
-pub(super) fn required_version(paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
+fn required_version(paths: &[PathBuf], files: Files<'_>) -> VersionConstraint {
     let mut versions = VersionConstraint::default();
     for path in paths {
         let file = files.get::<ParsedFile>(path);

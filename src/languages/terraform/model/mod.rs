@@ -34,7 +34,6 @@ mod sources;
 mod suggestions;
 mod symbol;
 mod unique_setting;
-mod version_files;
 
 pub(crate) use absence::NameAbsence;
 pub(crate) use backends::{BACKENDS, is_backend_setting};
@@ -70,4 +69,3 @@ pub(crate) use source_parts::SourceParts;
 pub(crate) use sources::ModuleSources;
 pub(crate) use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
 pub(crate) use unique_setting::UniqueSetting;
-pub(crate) use version_files::VersionFiles;

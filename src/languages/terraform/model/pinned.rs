@@ -2,9 +2,8 @@
 //!
 //! Such a selection is called a pin. An example is a file `.terraform-version` with the text `1.9.5`.
 
-use super::version_files::{VersionFiles, VersionRequest};
 use crate::config::terraform::ToolPin;
-use crate::db::{Derived, Files};
+use crate::db::{Derived, Files, VersionFiles, VersionRequest};
 use crate::diagnostic::program::TerraformTool;
 use crate::version::Version;
 use std::path::Path;
@@ -62,7 +61,7 @@ impl Derived for ToolPins {
 fn read_pins(version_files: VersionFiles<'_>) -> Option<Vec<ToolPin>> {
     let read_with = |read: &dyn Fn(&str) -> Option<VersionRequest>| {
         let pins = TOOL_NAMES.into_iter().filter_map(|(tool, name)| {
-            let VersionRequest { version, location } = read(name)?;
+            let VersionRequest { version, location, .. } = read(name)?;
             Some(ToolPin { tool, version, location })
         });
         Some(pins.collect::<Vec<_>>()).filter(|pins| !pins.is_empty())

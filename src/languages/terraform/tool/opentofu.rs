@@ -1,10 +1,10 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
-use crate::db::{Derived, Files, Listing, ParsedFile, SMALL_FILE};
+use crate::db::{Derived, Files, Listing, ParsedFile, SMALL_FILE, VersionFiles};
 use crate::diagnostic::program::TerraformTool;
 use crate::languages::terraform::deployment::orchestrator;
 use crate::languages::terraform::model::{
-    VersionFiles, callers, label_count, module_paths, reachable_directories,
+    callers, label_count, module_paths, reachable_directories,
 };
 use crate::source::file_types::{LOCK_FILE, Role};
 use crate::syntax::document::Node;

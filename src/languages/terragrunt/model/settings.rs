@@ -2,12 +2,11 @@
 
 use super::merge_strategy::MergedFile;
 use super::unit::unit_configured_by;
-use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::languages::terraform::model::VersionFiles;
+use crate::db::{Derived, Files, ParsedFile, VersionFiles, parent};
 use crate::languages::terragrunt::TerragruntUnit;
 use crate::semantic::types::constant_bool;
 use crate::syntax::document::Node;
-use crate::version::{Version, VersionConstraint};
+use crate::version::VersionConstraint;
 use std::path::Path;
 
 /// Checks whether a block has a `bool` setting that may be true.
@@ -27,7 +26,7 @@ pub(crate) fn allowed_releases(
         text.and_then(|text| VersionConstraint::parse(&text).ok()).unwrap_or_default();
 
     if let Some(pinned) = &files.get::<PinnedRelease>(directory).0 {
-        allowed.clauses.extend(VersionConstraint::exactly(pinned).clauses);
+        allowed.clauses.extend(pinned.clauses.iter().cloned());
     }
     allowed
 }
@@ -58,20 +57,18 @@ pub(crate) fn literal_setting(
     })
 }
 
-/// The release of Terragrunt that a version manager selects for a directory.
+/// The releases of Terragrunt that a version manager may select for a directory.
 #[derive(PartialEq, Eq)]
-struct PinnedRelease(Option<Version>);
+struct PinnedRelease(Option<VersionConstraint>);
 
 impl Derived for PinnedRelease {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         if let Some(version_files) = VersionFiles::of(directory, files)
-            && let Some(request) = version_files
-                .in_own_file("terragrunt")
-                .or_else(|| version_files.in_shared_file("terragrunt"))
+            && let Some(request) = version_files.request("terragrunt")
         {
-            return Self(request.version.clone());
+            return Self(request.allowed_releases());
         }
         Self(files.ancestors(directory).nth(1).and_then(|above| files.get::<Self>(above).0.clone()))
     }

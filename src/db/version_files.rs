@@ -6,19 +6,20 @@
 //! mise.toml            terraform = "1.9.5", in the table `[tools]`
 //! ```
 
-use crate::db::{Files, Listing, SMALL_FILE};
+use super::{Files, Listing, SMALL_FILE};
 use crate::diagnostic::{Location, RelatedFile};
 use crate::source::file_types::MISE_FILES;
 use crate::source::text::strip_bom;
 use crate::span::Span;
-use crate::version::Version;
+use crate::version::{Version, VersionConstraint};
 use std::path::Path;
 use std::sync::Arc;
 use toml::de::{DeTable, DeValue};
 
 /// The repositories that publish each tool, as mise's backends name them.
-const REPOSITORIES: [(&str, &str); 3] = [
+const REPOSITORIES: [(&str, &str); 4] = [
     ("opentofu", "opentofu/opentofu"),
+    ("packer", "hashicorp/packer"),
     ("terraform", "hashicorp/terraform"),
     ("terragrunt", "gruntwork-io/terragrunt"),
 ];
@@ -30,7 +31,21 @@ const BACKENDS_BY_NAME: [&str; 5] = ["aqua", "asdf", "conda", "http", "vfox"];
 pub(crate) struct VersionRequest {
     /// It is `None` for `latest`, for a major version alone, and for several versions.
     pub(crate) version: Option<Version>,
-    pub(super) location: Location,
+    pub(crate) location: Location,
+    /// Whether the version lacks its last number, like `1.9`, so that any patch may be selected.
+    is_prefix: bool,
+}
+
+impl VersionRequest {
+    /// Returns the releases that the version manager may select, if the request limits them.
+    pub(crate) fn allowed_releases(&self) -> Option<VersionConstraint> {
+        let version = self.version.as_ref()?;
+        Some(if self.is_prefix {
+            VersionConstraint::patches_of(version)
+        } else {
+            VersionConstraint::exactly(version)
+        })
+    }
 }
 
 /// The version files in one directory.
@@ -44,6 +59,11 @@ impl<'a> VersionFiles<'a> {
     /// Returns `None` for a directory without such files, as most are.
     pub(crate) fn of(directory: &'a Path, files: Files<'a>) -> Option<Self> {
         files.get::<Listing>(directory).has_version_file.then_some(Self { directory, files })
+    }
+
+    /// Reads the request for a `tool` in any of the files.
+    pub(crate) fn request(self, tool: &str) -> Option<VersionRequest> {
+        self.in_own_file(tool).or_else(|| self.in_shared_file(tool))
     }
 
     /// Reads the file that is only for one `tool`, such as `.terraform-version`.
@@ -80,7 +100,8 @@ impl<'a> VersionFiles<'a> {
             None => (String::new(), Span::default()),
         };
         let file = Arc::new(RelatedFile::new(self.files.shown(&path), excerpt));
-        Some(VersionRequest { version, location: Location { file: Some(file), span } })
+        let location = Location { file: Some(file), span };
+        Some(VersionRequest { version, location, is_prefix: written.matches('.').count() == 1 })
     }
 }
 

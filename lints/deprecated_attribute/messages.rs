@@ -13,6 +13,12 @@ pub(crate) fn root_configuration_name(call: Span) -> Diagnostic {
         .help("rename the parent `terragrunt.hcl` to `root.hcl` and use `find_in_parent_folders(\"root.hcl\")`")
 }
 
+/// Reports a `dependency` block of Terragrunt that names a file instead of a directory.
+pub(crate) fn file_as_config_path(path: Span) -> Diagnostic {
+    Diagnostic::new(NAME, path, "a file is deprecated as the `config_path` of a dependency")
+        .help("name the directory that contains the unit's `terragrunt.hcl`")
+}
+
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
     // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.

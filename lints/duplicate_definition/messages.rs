@@ -73,3 +73,12 @@ pub(crate) fn added_by_unit(span: Span, name: &str, first: Location) -> Diagnost
         .related_at(first, "first defined here")
         .help("remove one of them, or end the name of the added file with `_override.tf`")
 }
+
+/// Reports a variable file with a `name` that Terragrunt needs for its `variables` blocks.
+pub(crate) fn reserved_by_terragrunt(span: Span, name: &str) -> Diagnostic {
+    let new_name = name.replace("terragrunt", "unit");
+    Diagnostic::new(NAME, span, format!("Terragrunt deletes `{name}` before Terraform reads it"))
+        .with_subjects([name])
+        .label("the name is reserved since Terragrunt 1.3")
+        .help(format!("give the file another name, like `{new_name}`"))
+}

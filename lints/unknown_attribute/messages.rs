@@ -153,6 +153,18 @@ pub(crate) fn too_new(lint: &'static str, span: Span, name: &str) -> Diagnostic 
         .help("upgrade the provider")
 }
 
+/// Reports a setting that no allowed release of Terragrunt has.
+pub(crate) fn too_new_for_terragrunt(
+    name: &Name<'_>,
+    block_type: &str,
+    first_release: impl Display,
+) -> Diagnostic {
+    let message = format!("unknown attribute `{}` {}", name.text, in_body(Some(block_type)));
+    Diagnostic::new(NAME, name.span, message)
+        .label(format!("no release before Terragrunt {first_release} has it"))
+        .help("remove it, or raise the pinned or required version of Terragrunt")
+}
+
 /// Like [`missing_in_object`], for a resource type or a block with the name `owner`.
 pub(crate) fn missing_in_type(
     span: Span,

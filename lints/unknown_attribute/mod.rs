@@ -6,6 +6,7 @@
 //! - `src/languages/packer/requirements.rs`
 //! - `src/languages/rootform/model/bodies.rs`
 //! - `src/languages/terraform/`
+//! - `src/languages/terragrunt/checks/new_settings.rs`
 //! - `src/languages/terragrunt/model/dependency_outputs.rs`
 //! - `src/schema/`
 //! - `src/semantic/types/infer/traversal.rs`

@@ -19,6 +19,7 @@ mod leniency;
 mod merge_switch;
 mod merged_blocks;
 mod merged_files;
+mod new_settings;
 mod paths;
 mod references;
 mod remote_state;
@@ -224,6 +225,7 @@ impl ToolRules for TerragruntRules {
         }
         paths::check(checker);
         dependency_references::check_labels(checker);
+        deprecations::check_config_paths(checker, unit.as_ref());
 
         if let Some(unit) = unit
             && checker.unit.is_complete

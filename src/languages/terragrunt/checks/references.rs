@@ -15,6 +15,7 @@ use crate::messages::unknown_symbol;
 use crate::semantic::types::{
     CollectionKind, ObjectField, ResolvedSymbol, Type, TypeProblem, ValueReference,
 };
+use crate::version::Version;
 
 /// The names that a reference in a stack can start with in some version, besides `local`.
 const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
@@ -23,6 +24,16 @@ const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
 const COMMAND_LISTS: [&str; 4] =
     ["accept_input", "accept_locking", "accept_parallelism", "accept_vars"];
 const PATHS: [&str; 5] = ["download", "include", "read", "stack", "unit"];
+
+/// The top-level attributes that Terragrunt reads for its check of versions, before any dependency has run.
+const VERSION_SETTINGS: [&str; 3] =
+    ["terraform_binary", "terraform_version_constraint", "terragrunt_version_constraint"];
+
+/// The other top-level attributes that it reads before the dependencies. Newer releases don't document that.
+const EARLY_SETTINGS: [&str; 3] = ["iam_role", "iam_web_identity_token", "prevent_destroy"];
+
+/// The first release that rejects `dependency` in the [`VERSION_SETTINGS`] even in `try` or in an untaken branch.
+static STRICT_VERSION_SETTINGS: Version = Version::new(1, 2, 3);
 
 /// Resolves a reference in `attribute`. Returns `None` to leave it to the table checker.
 pub(super) fn resolve<'a>(
@@ -62,6 +73,10 @@ pub(super) fn resolve<'a>(
         "each" | "count" if !attribute.top().select("expansion").is_empty() => None,
         "dependency" if attribute.top().name() == "locals" => {
             reject_dependency_in_locals(checker, attribute, reference, problems);
+            None
+        }
+        "dependency" if is_read_early(attribute.top().name()) => {
+            reject_dependency_in_setting(checker, attribute, reference, problems);
             None
         }
         "dependency" => dependency_references::check(checker, attribute, reference, problems),
@@ -164,4 +179,31 @@ fn reject_dependency_in_locals<'a>(
     let reason = "local values are evaluated before dependencies";
     let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
     problems.push(failure(unavailable.at_most(severity)));
+}
+
+fn is_read_early(setting: &str) -> bool {
+    VERSION_SETTINGS.contains(&setting) || EARLY_SETTINGS.contains(&setting)
+}
+
+/// Reports `dependency.NAME` in a setting that [is read early](is_read_early).
+fn reject_dependency_in_setting<'a>(
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
+) {
+    // The reference still counts as a use of the dependency, which this call records.
+    checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
+
+    let help = "use a literal, a local value, or `get_env`: Terragrunt reads this setting before any dependency";
+    let unavailable = unknown_symbol::unavailable(reference.span, "dependency", help);
+
+    let allowed = allowed_releases_at(attribute.path(), checker.files);
+    if EARLY_SETTINGS.contains(&attribute.name()) {
+        problems.push(failure(unavailable.likely_mistake()));
+    } else if allowed.lower_bound().is_some_and(|oldest| *oldest >= STRICT_VERSION_SETTINGS) {
+        checker.report(attribute, unavailable);
+    } else {
+        problems.push(failure(unavailable));
+    }
 }

@@ -1,6 +1,6 @@
 //! Checks the items at the top level of a configuration, as far as the schema cannot describe them.
 
-use super::{CHECKED_FILE, deprecations, include_label, remote_state};
+use super::{CHECKED_FILE, deprecations, include_label, new_settings, remote_state};
 use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::languages::table_checker::TableChecker;
 use crate::languages::terragrunt::model::experiments::{EXPERIMENTAL_BLOCKS, FIRST_RELEASE};
@@ -20,6 +20,8 @@ pub(super) fn check(checker: &mut TableChecker<'_>, unit: Option<&TerragruntUnit
             let diagnostic = unlabeled_include::missing_label(item.node.header());
             checker.report_structure(item, diagnostic.fix_if_any(include_label::fix(item)));
         }
+
+        new_settings::check(checker, item);
 
         match item.name() {
             "remote_state" if item.node.is_block() => {

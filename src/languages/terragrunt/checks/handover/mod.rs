@@ -10,6 +10,7 @@ mod lost_names;
 mod refused_locks;
 pub(super) mod rejected_inputs;
 mod repeated_blocks;
+mod reserved_files;
 mod unevaluated_code;
 mod unit_code;
 
@@ -38,16 +39,8 @@ pub(super) struct HandoverMistakes {
 impl Derived for HandoverMistakes {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let unit = files.get::<TerragruntUnit>(directory);
-        let Ok(location) = unit.locate_module(files) else { return Self::default() };
-
-        // The run lists such a unit as not checked.
-        if unit.unknown_files.is_some() {
-            return Self::default();
-        }
-
-        let copy = UnitFiles { unit: &unit, module: &location.directory, files };
-        let mut mistakes = Self::in_files(&unit, copy);
-        rejected_inputs::check(&unit, copy, &mut mistakes);
+        let mut mistakes = Self::with_module(&unit, files);
+        mistakes.failures.extend(reserved_files::check(&unit, files));
 
         if (mistakes.failures.is_empty() && mistakes.omissions.is_empty()) || !is_run(&unit, files)
         {
@@ -70,6 +63,21 @@ impl HandoverMistakes {
         } else {
             self.omissions.push(UncheckedValues::UncertainCodeOfUnit);
         }
+    }
+
+    /// Runs the checks that need the files of the module.
+    fn with_module(unit: &TerragruntUnit, files: Files<'_>) -> Self {
+        let Ok(location) = unit.locate_module(files) else { return Self::default() };
+
+        // The run lists such a unit as not checked.
+        if unit.unknown_files.is_some() {
+            return Self::default();
+        }
+
+        let copy = UnitFiles { unit, module: &location.directory, files };
+        let mut mistakes = Self::in_files(unit, copy);
+        rejected_inputs::check(unit, copy, &mut mistakes);
+        mistakes
     }
 
     /// Checks the files in the `copy` of a unit.

@@ -11,6 +11,7 @@ pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
         ("count", "for_each") | ("for_each", "count") => {
             "remove one of them; for a condition, write `for_each = CONDITION ? … : {}`, with `[]` for a set"
         }
+        ("crons", "cron") => "remove `cron`, and list all schedules in `crons`",
         _ => "remove one of them",
     };
     Diagnostic::new(NAME, second.span, message)
@@ -36,4 +37,15 @@ pub(crate) fn replaced_provider(span: Span, name: &str, block: Location) -> Diag
 /// Like [`module_with_provider`], if the provider is in a module further down.
 pub(crate) fn provider_below(name: &Name<'_>) -> Diagnostic {
     module_with_provider(name).label("the `provider` block is in a module that this one calls")
+}
+
+/// Reports a block like `periodic` in a Nomad job that runs continuously. `job_type` is the value of its `type`.
+pub(crate) fn needs_batch_job(block: &Name<'_>, job_type: Option<Span>) -> Diagnostic {
+    let message = format!("`{}` requires a job of type `batch` or `sysbatch`", block.text);
+    let diagnostic = Diagnostic::new(NAME, block.span, message)
+        .help("set `type = \"batch\"` in the job, or remove this block");
+    match job_type {
+        Some(span) => diagnostic.related(span, "the type is set here"),
+        None => diagnostic.label("the default type is `service`"),
+    }
 }

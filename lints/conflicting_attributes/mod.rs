@@ -1,5 +1,6 @@
 //! The declaration of `conflicting-attributes`. Its texts are in `messages.rs`, and it is reported by:
 //!
+//! - `src/languages/nomad/batch_jobs.rs`
 //! - `src/languages/packer/builds.rs`
 //! - `src/languages/packer/components.rs`
 //! - `src/languages/terraform/checks/calls.rs`
@@ -15,6 +16,6 @@ declare_lint! {
     name: "conflicting-attributes",
     group: Schema,
     summary: "mutually exclusive attributes set together",
-    languages: [Terraform, Packer, WithSchema],
+    languages: [Terraform, Nomad, Packer, WithSchema],
     reported_for: File,
 }

@@ -31,7 +31,7 @@ pub(crate) enum OmissionReason {
     #[error("the lock has a `format_version` that this release of `rf` does not know")]
     UnknownLockFormat,
     #[error(
-        "its `job` block has no `group`, `task` or `datacenters`, so only the syntax is checked; if it is a Nomad job, name it `*.nomad.hcl`"
+        "its `job` block has no `group`, `datacenters`, or `task` with a `driver`, so only the syntax is checked; if it is a Nomad job, name it `*.nomad.hcl`"
     )]
     UncertainJob,
     #[error(

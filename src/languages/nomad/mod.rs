@@ -1,5 +1,6 @@
 //! Job specifications of Nomad. A mistake that only a server rejects is a warning.
 
+mod batch_jobs;
 mod groups;
 mod job_parts;
 mod packs;
@@ -75,11 +76,16 @@ fn is_recognized_by_content(path: &Path, file: &ParsedFile) -> bool {
 
 /// Checks whether an item in a `job` block is typical of Nomad.
 fn is_part_of_job(item: Node<'_>) -> bool {
-    // A task with a driver also identifies a job whose `group` is misspelled.
+    // The jobs of CI servers have tasks too, but no drivers.
     let is_task = |inner: Node<'_>| {
         inner.name() == "task" && inner.items().iter().any(|setting| setting.name() == "driver")
     };
-    matches!(&*item.name(), "group" | "task" | "datacenters") || item.items().iter().any(is_task)
+
+    // A task also identifies a job whose `group` is misspelled.
+    (item.is("group") && item.is_block())
+        || item.is("datacenters")
+        || is_task(item)
+        || item.items().iter().any(is_task)
 }
 
 struct NomadRules;
@@ -92,7 +98,7 @@ impl ToolRules for NomadRules {
 
         // If only the content has suggested Nomad, the file needs an item that is typical of a job.
         if is_recognized_by_content(path, file) {
-            return blocks.any(|block| block.items().iter().any(is_part_of_job));
+            return blocks.any(|block| block.is("job") && block.items().iter().any(is_part_of_job));
         }
 
         // In a new file, the user may only have typed the first word.
@@ -157,6 +163,9 @@ impl ToolRules for NomadRules {
         checker.require_sentences(Severity::Advice);
         checker.reject_optional(invalid_type::optional_in_nomad);
 
+        for job in checker.unit.select("job") {
+            batch_jobs::check(checker, job);
+        }
         for group in checker.unit.select("job.group") {
             groups::check(checker, group);
         }

@@ -16,12 +16,15 @@ use super::usage::{FileUsage, usage_of};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::omission::SkipCause;
+use crate::languages::nomad::NOMAD;
 use crate::languages::terraform::tool::old_releases::TerraformGeneration;
 use crate::languages::terragrunt::ConfigReaders;
 use crate::messages::{duplicate_attribute, syntax_error};
 use crate::schema::find::Subject;
 use crate::source::ContentFault;
-use crate::source::file_types::{FileType, Semantics, is_markdown, is_template, needs_content};
+use crate::source::file_types::{
+    FileType, Language, Semantics, is_markdown, is_template, needs_content,
+};
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
@@ -178,7 +181,7 @@ impl SkipCandidate<'_> {
         }
 
         // The remaining guesses are only made for a file without a known language.
-        if self.file_type != FileType::HCL {
+        if self.file_type != FileType::HCL && !self.is_only_named_like_job(files) {
             return None;
         }
 
@@ -189,6 +192,13 @@ impl SkipCandidate<'_> {
             self.guess_hcl1(&errors)?
         };
         if self.has_known_reader(files) { None } else { Some(cause) }
+    }
+
+    /// Checks for a volume or an agent's configuration in a file like `data.nomad.hcl`. Nomad reads those as HCL 1.
+    fn is_only_named_like_job(&self, files: Files<'_>) -> bool {
+        FileType::of(self.path).language() == Language::Nomad
+            && hcl1::is_for_known_program(self.text)
+            && !NOMAD.rules.describes(self.path, &files.get(self.path))
     }
 
     /// Tells HCL 1 from HCL 2 with typos. Returns `None` unless HCL 1 explains the syntax `errors`, or there are none

@@ -40,7 +40,7 @@ const CONSUL: [Signature; 4] = [
     Signature { names: &["kind"], condition: Condition::StartsWith("service-") },
 ];
 
-const OTHER_PROGRAMS: [Signature; 7] = [
+const OTHER_PROGRAMS: [Signature; 8] = [
     // Policies of Vault, OpenBao, Consul, and Nomad
     Signature {
         names: &["path", "namespace", "key_prefix", "node_prefix", "service_prefix"],
@@ -56,6 +56,7 @@ const OTHER_PROGRAMS: [Signature; 7] = [
     Signature { names: &["client"], condition: Condition::Contains(&["enabled", "meta"]) },
     Signature { names: &["server"], condition: Condition::Contains(&["bootstrap_expect"]) },
     Signature { names: &["plugin_id"], condition: Condition::None },
+    Signature { names: &["capability"], condition: Condition::UnlabeledContains(&["access_mode"]) },
     // consul-template
     Signature { names: &["template"], condition: Condition::UnlabeledContains(&["destination"]) },
 ];

@@ -17,6 +17,12 @@ const MAX_LINE_LENGTH: usize = 10_000;
 const GO_KEYWORDS: [&str; 8] =
     ["block", "define", "else", "end", "if", "range", "template", "with"];
 
+/// What can follow the first operand of a Jinja expression. Without its space, `-` or `/` could be a part of a key.
+const JINJA_OPERATORS: [&str; 20] = [
+    "|", "(", "[", "~", "+", "*", "- ", "/ ", "// ", "% ", "==", "!=", "<", ">", "and ", "if ",
+    "in ", "is ", "not ", "or ",
+];
+
 /// First names of references in Terraform and similar languages.
 const HCL_ROOTS: [&str; 6] = ["count.", "data.", "each.", "local.", "module.", "var."];
 
@@ -260,20 +266,36 @@ fn is_go_action(code: &str) -> bool {
 
 /// Checks whether the code in a tag is an expression of Jinja, and cannot be the content of an HCL object.
 fn is_jinja_expression(code: &str) -> bool {
-    if !code.starts_with(char::is_alphabetic) {
-        return false;
-    }
-
     // `{{ for … }}` and `{{ var.name }}` are HCL with one pair of braces too many.
-    if code.starts_with("for ") || HCL_ROOTS.iter().any(|root| code.starts_with(root)) {
+    if code.trim_prefix('[').starts_with("for ")
+        || HCL_ROOTS.iter().any(|root| code.starts_with(root))
+    {
         return false;
     }
 
-    // `name`, `name | upper` or `name if enabled else other`
-    let after_name = code.trim_start_matches(|c| is_tag_name_part(c) || c == '.').trim_start();
-    after_name.is_empty()
-        || after_name.starts_with(['|', '(', '[', '~', '+', '*'])
-        || after_name.starts_with("if ")
+    // `[first, second] | to_json`
+    if code.starts_with('[') {
+        return true;
+    }
+
+    // In an object, `=` or `:` would follow the key.
+    let Some(rest) = after_jinja_operand(code).map(str::trim_start) else { return false };
+    if rest.is_empty() {
+        return !code.starts_with(|c: char| c == '"' || c.is_ascii_digit());
+    }
+    JINJA_OPERATORS.iter().any(|operator| rest.starts_with(operator))
+        || (code.starts_with("not ") && !rest.starts_with(['=', ':']))
+}
+
+/// Returns the code after the string, name, or number that `code` starts with.
+fn after_jinja_operand(code: &str) -> Option<&str> {
+    match code.chars().next()? {
+        quote @ ('\'' | '"') => Some(code[1..].split_once(quote)?.1),
+        first if is_tag_name_part(first) => {
+            Some(code.trim_start_matches(|c| is_tag_name_part(c) || c == '.'))
+        }
+        _ => None,
+    }
 }
 
 fn is_tag_name_part(c: char) -> bool {

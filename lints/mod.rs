@@ -277,7 +277,7 @@ catalog! {
     missing_file + messages
     empty_collection_comparison
     mismatched_comparison
-    reference_in_string
+    reference_in_string + messages
     ineffective_try
     late_repetition + messages
     dropped_attribute + messages

@@ -1,5 +1,6 @@
 //! The declaration of `invalid-reference`. Its texts are in `messages/`, and it is reported by:
 //!
+//! - `src/languages/bake/targets.rs`
 //! - `src/languages/rootform/evidence/path_fixes.rs`
 //! - `src/languages/rootform/model/emission.rs`
 //! - `src/languages/rootform/root/references.rs`
@@ -16,7 +17,7 @@ declare_lint! {
     name: "invalid-reference",
     group: Correctness,
     summary: "malformed or misplaced reference",
-    languages: [Rootform, Terraform],
+    languages: [Rootform, Terraform, Bake],
     codes: ["INVALID_REFERENCE"],
     fix: Either,
     reported_for: Unit,

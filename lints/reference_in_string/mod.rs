@@ -4,7 +4,12 @@
 //! zone = "var.zone"     # in quotes
 //! name = "{var.zone}-a" # without the dollar sign of an interpolation
 //! ```
+//!
+//! Besides its pass, these modules report it, with the texts in `messages.rs`:
+//!
+//! - `src/languages/bake/tags.rs`
 
+pub(crate) mod messages;
 mod rootform;
 mod spelling;
 mod terraform;
@@ -19,7 +24,8 @@ declare_lint! {
     name: "reference-in-string",
     group: Suspicious,
     summary: "reference accidentally written as a plain string",
-    languages: [Rootform, Terraform],
+    languages: [Rootform, Terraform, Bake],
     fix: Unsafe,
+    reported_for: Unit,
     passes: [SourcePass(rootform::check), ModulePass(terraform::check)],
 }

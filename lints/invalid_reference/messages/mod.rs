@@ -23,6 +23,22 @@ pub(crate) fn match_attribute_help(name: &str) -> String {
     )
 }
 
+/// Reports a reference to a Bake block whose `root`, like `target`, isn't followed by a dot and a name. `name` is the
+/// key that `span` ends with, if it can be written that way.
+pub(crate) fn block_without_name(span: Span, root: &str, name: Option<&str>) -> Diagnostic {
+    let diagnostic =
+        Diagnostic::new(NAME, span, format!("`{root}` must be followed by a dot and a name"));
+    match name {
+        Some(name) => {
+            let code = format!("{root}.{name}");
+            diagnostic.fix(Fix::unsafe_edits(format!("write `{code}`"), [Edit::replace(span, code)]))
+        }
+        None => diagnostic.help(format!(
+            "write `{root}.NAME`; to choose one by a key, put them in an object: `{{ a = {root}.a, b = {root}.b }}[KEY]`"
+        )),
+    }
+}
+
 /// Reports an empty `by` list.
 pub(crate) fn empty_by(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "`by` must not be empty")

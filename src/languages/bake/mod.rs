@@ -2,17 +2,22 @@
 
 mod matrix;
 mod other_files;
+mod overlays;
 mod platforms;
+mod tags;
 mod targets;
 mod user_functions;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::name_remedies::{ESCAPE_HELP, starts_interpolation};
 use crate::languages::table_checker::{
     self, AttributeCall, COMMON_FUNCTIONS, DiagnosticFilter, NameDefiner, ReferenceForm,
     RepeatPolicy, TableChecker, TableItem, ToolLanguage, ToolNameKind, ToolRules, functions,
 };
-use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
+use crate::messages::{
+    unknown_attribute, unknown_block, unknown_function, unknown_symbol, unused_definition,
+};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::semantic::types::{FunctionTable, ResolvedSymbol, Type, TypeProblem, ValueReference};
@@ -82,7 +87,8 @@ impl ToolRules for BakeRules {
         if user_functions::has_parameter(attribute.top(), reference.root) {
             return Some(ResolvedSymbol::UNKNOWN);
         }
-        match matrix::look_up_key(checker, attribute, reference.root) {
+        let lookup = matrix::look_up_key(checker, attribute, reference.root);
+        match lookup {
             MatrixLookup::Key => return Some(ResolvedSymbol::UNKNOWN),
             MatrixLookup::NoKey => {}
             MatrixLookup::UnknownKeys => {
@@ -98,13 +104,16 @@ impl ToolRules for BakeRules {
         let is_variable = !checker.names.find(&VARIABLE, reference.root).is_empty();
         match reference.root {
             "target" | "group" if !is_variable || !reference.steps.is_empty() => {
+                if !is_variable && matches!(lookup, MatrixLookup::NoKey) {
+                    targets::check_form(checker, attribute, reference);
+                }
                 targets::check_reference(checker, attribute, reference, problems);
                 Some(ResolvedSymbol::UNKNOWN)
             }
             "BAKE_CMD_CONTEXT" | "BAKE_LOCAL_PLATFORM" if !is_variable => {
                 Some(ResolvedSymbol::root(Type::STRING))
             }
-            _ => Some(checker.resolve(&VARIABLE, attribute, reference, problems)),
+            _ => Some(resolve_variable(checker, attribute, reference, problems)),
         }
     }
 
@@ -160,13 +169,58 @@ impl ToolRules for BakeRules {
 
     fn diagnostic_filter<'a>(&self, checker: &TableChecker<'a>) -> DiagnosticFilter<'a> {
         let called_functions = checker.names.used(&FUNCTION);
+        let overlays = overlays::find(checker);
 
-        Box::new(move |item, diagnostic| {
+        Box::new(move |item, mut diagnostic| {
             let Some(item) = item else { return Some(diagnostic) };
+
+            // The other file may define or use any name, so a similar name is only a guess.
+            if overlays.contains(&item.file) {
+                match diagnostic.lint {
+                    unused_definition::NAME => return None,
+                    unknown_function::NAME | unknown_symbol::NAME => {
+                        diagnostic.help = None;
+                        diagnostic.replace_fix_with_help();
+                        let label = "not defined, unless `-f` adds a file from another repository";
+                        return Some(diagnostic.label(label).likely_mistake());
+                    }
+                    _ => {}
+                }
+            }
+
             let may_be_accepted = may_be_accepted(&diagnostic, item, &called_functions);
             Some(diagnostic.likely_mistake_if(may_be_accepted))
         })
     }
+}
+
+/// Resolves a bare name. An undefined one in `${…}` may be meant for the Dockerfile or a shell.
+fn resolve_variable<'a>(
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+    problems: &mut Vec<TypeProblem>,
+) -> ResolvedSymbol {
+    let earlier_count = problems.len();
+    let symbol = checker.resolve(&VARIABLE, attribute, reference, problems);
+
+    if let Some(TypeProblem { diagnostic, .. }) = problems.get_mut(earlier_count)
+        && diagnostic.fix.is_none()
+        && diagnostic.help.is_none()
+        && reference.steps.is_empty()
+        && starts_interpolation(attribute.node.document().text(), reference.span)
+    {
+        let define = format!("define it with `variable \"{}\" {{ … }}`", reference.root);
+        diagnostic.help = Some(match attribute.name() {
+            "dockerfile-inline" => {
+                format!("if the Dockerfile defines it, {ESCAPE_HELP}; otherwise, {define}")
+            }
+            // No image reference can contain a `$`.
+            "tags" => define,
+            _ => format!("{define}, or {ESCAPE_HELP}"),
+        });
+    }
+    symbol
 }
 
 /// Checks whether Bake may accept a file although it has this diagnostic in `item`.

@@ -1,14 +1,14 @@
 //! Targets and groups: their names and their references to each other.
 
-use super::{BAKE, TARGET, matrix, platforms};
+use super::{BAKE, TARGET, matrix, platforms, tags};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::interface::cycles::find_cycles;
 use crate::languages::table_checker::{
     TableChecker, TableItem, WrittenString, failure, has_placeholder, named_step,
 };
-use crate::messages::{invalid_label, reference_cycle, unknown_attribute};
+use crate::messages::{invalid_label, invalid_reference, reference_cycle, unknown_attribute};
 use crate::schema::match_body::names;
-use crate::semantic::types::{Type, TypeProblem, ValueReference};
+use crate::semantic::types::{StepAccess, Type, TypeProblem, ValueReference};
 use crate::span::Span;
 use crate::text::is_ascii_name_part;
 
@@ -38,6 +38,7 @@ pub(super) fn check<'a>(checker: &mut TableChecker<'a>, block: TableItem<'a>) {
             "targets" | "inherits" => check_target_list(checker, attribute),
             "contexts" => check_contexts(checker, attribute),
             "platforms" => platforms::check(checker, attribute),
+            "tags" => tags::check(checker, attribute),
             name if LISTS.contains(&name) => {
                 checker.expect_kind(attribute, Type::is_sequence, "a list");
             }
@@ -111,6 +112,29 @@ fn inherited_targets(checker: &mut TableChecker<'_>, id: usize) -> Vec<(usize, S
         }
     }
     parents
+}
+
+/// Reports `target["app"]`, `target[key]`, and a bare `target`. Bake looks for the name before it evaluates anything, so
+/// neither `try` nor a condition helps.
+pub(super) fn check_form<'a>(
+    checker: &mut TableChecker<'a>,
+    attribute: TableItem<'a>,
+    reference: &ValueReference<'_>,
+) {
+    if reference.steps.first().is_some_and(|step| matches!(step.access, StepAccess::Attribute(_))) {
+        return;
+    }
+
+    // The key of a loop can be known too, but has several values.
+    let name = named_step(reference, 0)
+        .filter(|step| {
+            attribute.node.text(step.span).trim_matches(['[', ']']) == format!("\"{}\"", step.name)
+        })
+        .map(|step| step.name)
+        .filter(|name| hcl_edit::Ident::try_new(*name).is_ok());
+    let diagnostic =
+        invalid_reference::block_without_name(reference.span_to(1), reference.root, name);
+    checker.report(attribute, diagnostic);
 }
 
 /// Checks a reference such as `target.app.tags`.

@@ -100,7 +100,7 @@ pub(crate) struct TableChecker<'a> {
     /// The patterns of the definitions whose names are computed, once they are needed.
     pub(crate) name_patterns: Option<Vec<NamePattern>>,
     /// The names that misspelled references probably mean. They are not reported as unused.
-    pub(super) intended_names: Vec<NameMention>,
+    pub(crate) intended_names: Vec<NameMention>,
     pub(super) dependencies: DefinitionGraph,
     /// Limits the searches for similar names.
     pub(crate) similar_name_budget: SuggestionBudget,
@@ -108,7 +108,7 @@ pub(crate) struct TableChecker<'a> {
     pub(super) inference: UnitInference,
 
     /// The diagnostics so far, before the [`DiagnosticFilter`](super::DiagnosticFilter) of the language.
-    pub(super) diagnostics: Vec<UnitDiagnostic>,
+    pub(crate) diagnostics: Vec<UnitDiagnostic>,
     pub(crate) omissions: Omissions,
 }
 

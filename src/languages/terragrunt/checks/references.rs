@@ -29,9 +29,6 @@ const PATHS: [&str; 5] = ["download", "include", "read", "stack", "unit"];
 const VERSION_SETTINGS: [&str; 3] =
     ["terraform_binary", "terraform_version_constraint", "terragrunt_version_constraint"];
 
-/// The other top-level attributes that it reads before the dependencies. Newer releases don't document that.
-const EARLY_SETTINGS: [&str; 3] = ["iam_role", "iam_web_identity_token", "prevent_destroy"];
-
 /// The first release that rejects `dependency` in the [`VERSION_SETTINGS`] even in `try` or in an untaken branch.
 static STRICT_VERSION_SETTINGS: Version = Version::new(1, 2, 3);
 
@@ -75,7 +72,7 @@ pub(super) fn resolve<'a>(
             reject_dependency_in_locals(checker, attribute, reference, problems);
             None
         }
-        "dependency" if is_read_early(attribute.top().name()) => {
+        "dependency" if VERSION_SETTINGS.contains(&attribute.top().name()) => {
             reject_dependency_in_setting(checker, attribute, reference, problems);
             None
         }
@@ -181,11 +178,7 @@ fn reject_dependency_in_locals<'a>(
     problems.push(failure(unavailable.at_most(severity)));
 }
 
-fn is_read_early(setting: &str) -> bool {
-    VERSION_SETTINGS.contains(&setting) || EARLY_SETTINGS.contains(&setting)
-}
-
-/// Reports `dependency.NAME` in a setting that [is read early](is_read_early).
+/// Reports `dependency.NAME` in one of the [`VERSION_SETTINGS`].
 fn reject_dependency_in_setting<'a>(
     checker: &mut TableChecker<'a>,
     attribute: TableItem<'a>,
@@ -199,9 +192,7 @@ fn reject_dependency_in_setting<'a>(
     let unavailable = unknown_symbol::unavailable(reference.span, "dependency", help);
 
     let allowed = allowed_releases_at(attribute.path(), checker.files);
-    if EARLY_SETTINGS.contains(&attribute.name()) {
-        problems.push(failure(unavailable.likely_mistake()));
-    } else if allowed.lower_bound().is_some_and(|oldest| *oldest >= STRICT_VERSION_SETTINGS) {
+    if allowed.lower_bound().is_some_and(|oldest| *oldest >= STRICT_VERSION_SETTINGS) {
         checker.report(attribute, unavailable);
     } else {
         problems.push(failure(unavailable));

@@ -143,12 +143,22 @@ fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
             _ => return false,
         };
 
-        // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
-        let is_key =
-            || rest.starts_with('=') || !before.trim_suffix(name_at_end(before)).ends_with('=');
-        (has_ending_of_secret(before) && is_named_like_secret(name_at_end(before)) && is_key())
-            || before.strip_suffix("value").is_some_and(ends_with_name_of_pair)
+        // Fast path: a JSON template has thousands of keys.
+        (has_ending_of_secret(before) || before.ends_with("value")) && names_secret(before, rest)
     })
+}
+
+/// Checks whether the text `before` a separator ends with a secret's name. The `rest` starts with that separator.
+#[cold]
+fn names_secret(before: &str, rest: &str) -> bool {
+    if let Some(entry) = before.strip_suffix("value") {
+        return ends_with_name_of_pair(entry);
+    }
+
+    // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
+    let name = name_at_end(before);
+    is_named_like_secret(name)
+        && (rest.starts_with('=') || !before.trim_suffix(name).ends_with('='))
 }
 
 /// Checks whether a `text` in YAML or JSON ends with an entry like `name: DB_PASSWORD`.
@@ -166,8 +176,11 @@ fn ends_with_name_of_pair(text: &str) -> bool {
 /// Returns a `text` without the quote that it ends with, which may be escaped.
 fn before_closing_quote(text: &str) -> Option<&str> {
     let text = text.trim_ascii_end();
-    let is_quote = matches!(text.as_bytes().last(), Some(b'"' | b'\''));
-    is_quote.then(|| text[..text.len() - 1].trim_end_matches('\\'))
+    match text.as_bytes() {
+        [.., b'\\', b'"' | b'\''] => Some(text[..text.len() - 1].trim_end_matches('\\')),
+        [.., b'"' | b'\''] => Some(&text[..text.len() - 1]),
+        _ => None,
+    }
 }
 
 fn name_at_end(text: &str) -> &str {

@@ -76,7 +76,7 @@ fn check(context: &FileContext<'_>) {
     context.expressions().visit_trees_with(CONDITION_WORDS, |tree| {
         let mut diagnostics = Vec::from_iter(check_condition_attribute(document, tree));
         diagnose_conditions(document, tree, &is_for_hcl1, &mut |_, diagnostic| {
-            diagnostics.push(diagnostic)
+            diagnostics.push(diagnostic);
         });
         diagnostics.extend(decided_values::check(tree, &diagnostics));
 

@@ -65,7 +65,7 @@ fn check_json(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
 
 fn check_condition(document: Document<'_>, tree: &ValueTree<'_>, out: &mut Vec<Diagnostic>) {
     diagnose_conditions(document, tree, &OnceCell::from(false), &mut |_, diagnostic| {
-        out.push(diagnostic)
+        out.push(diagnostic);
     });
 }
 

@@ -16,7 +16,7 @@ use crate::fmt::document::TokenDocument;
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::schema::{BodyId, Value};
 use crate::span::{merged, overlapping};
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
@@ -38,7 +38,7 @@ pub(crate) fn first_unknown_block(document: Document<'_>) -> Option<String> {
 
     let declared = STRUCTURE.schema.body(STRUCTURE.file);
     let blocks = document.top_level().iter().filter(|item| item.is_block());
-    blocks.map(|block| block.name()).find(|name| declared.block(name).is_none()).map(Into::into)
+    blocks.map(Node::name).find(|name| declared.block(name).is_none()).map(Into::into)
 }
 
 /// The passes over the values of one file.

@@ -13,7 +13,7 @@ use crate::project::analyzers::linted_type;
 use crate::project::schema_users::with_subject;
 use crate::schema::find::{SchemaFailure, UsableSchema};
 use crate::source::file_types::{FileType, has_variable_file_name};
-use crate::syntax::document::Document;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::hcl1;
 use crate::syntax::unwrap::has_wrapped_word;
 use std::path::Path;
@@ -146,7 +146,7 @@ impl<'a> FileFormatter<'a> {
                 .files
                 .get::<ParsedFile>(self.path)
                 .document()
-                .is_some_and(|document| !document.top_level().iter().any(|item| item.is_block()))
+                .is_some_and(|document| !document.top_level().iter().any(Node::is_block))
     }
 
     /// Returns why the file isn't sorted, if that's due to its schema.

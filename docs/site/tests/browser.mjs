@@ -108,3 +108,24 @@ for (const path of [LIST, "SECURITY.html", "docs/providers.html"]) {
     assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
   }, { viewport: { width: 400, height: 800 } });
 }
+
+visit("no flag breaks across lines, at any width", "docs/formatter.html", async (page) => {
+  const brokenFlags = (main) => [...main.querySelectorAll(":not(pre) > code")].flatMap((code) => {
+    const texts = main.ownerDocument.createNodeIterator(code, main.ownerDocument.defaultView.NodeFilter.SHOW_TEXT);
+    const broken = [];
+    for (let text; (text = texts.nextNode()); ) {
+      for (const { 0: flag, index } of text.data.matchAll(/--[a-z-]+/g)) {
+        const range = main.ownerDocument.createRange();
+        range.setStart(text, index);
+        range.setEnd(text, index + flag.length);
+        if (range.getClientRects().length > 1) broken.push(flag);
+      }
+    }
+    return broken;
+  });
+  assert.ok((await page.locator("main .flag").count()) > 0);
+  for (let width = 320; width <= 620; width += 10) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.deepEqual(await page.locator("main").evaluate(brokenFlags), [], `${width} pixels wide`);
+  }
+});

@@ -1,4 +1,4 @@
-// Finds the small changes that turn one document into another, so that the cursor and the view can follow their text.
+// Finds the small changes that turn one document into another, for the undo history and for a cursor in changed lines.
 // Lines are matched first: a diff of all characters is too slow for a long file, and can pair a wrapper's `}` with a block's.
 
 /** @import { ChangeSpec, Text } from "@codemirror/state" */

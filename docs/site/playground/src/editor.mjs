@@ -1,8 +1,9 @@
 // The files of the playground in CodeMirror. Each has its own selection, scroll position, and history.
 
 /** @import { File } from "./protocol.mjs" */
+/** @import { Scroll } from "./scroll.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
-/** @import { ChangeSet, StateEffect, Transaction } from "@codemirror/state" */
+/** @import { Text, Transaction } from "@codemirror/state" */
 import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory, redo, undo } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, syntaxHighlighting } from "@codemirror/language";
@@ -14,6 +15,8 @@ import { classHighlighter } from "@lezer/highlight";
 import { hcl } from "codemirror-lang-hcl";
 import { ActionHistory, statesOf } from "./actions.mjs";
 import { difference } from "./difference.mjs";
+import { Movement } from "./movement.mjs";
+import { exactScrolling, readScroll, restoreScroll } from "./scroll.mjs";
 
 // Nothing closes brackets or indents lines, so the text is exactly what was typed. Tab is not bound, so that it leaves
 // the editor.
@@ -23,6 +26,7 @@ const EXTENSIONS = [
   bracketMatching(),
   highlightSpecialChars(),
   syntaxHighlighting(classHighlighter),
+  exactScrolling,
   keymap.of([
     { key: "Enter", run: insertNewline, shift: insertNewline },
     ...defaultKeymap,
@@ -55,7 +59,7 @@ const BY_NAME = new Compartment();
 /** @param {string} name */
 const extensionsFor = (name) => [language(name), EditorView.contentAttributes.of({ "aria-label": `Text of ${name}` })];
 
-/** @typedef {{name: string, state: EditorState, scroll?: StateEffect<unknown>}} OpenFile */
+/** @typedef {{name: string, state: EditorState, scroll?: Scroll}} OpenFile */
 
 export class Editor {
   /** @type {OpenFile[]} */
@@ -129,7 +133,7 @@ export class Editor {
 
   /** @param {string} name */
   show(name) {
-    this.#files[this.#shown].scroll = this.#view.scrollSnapshot();
+    this.#files[this.#shown].scroll = readScroll(this.#view);
     this.#showAt(this.names.indexOf(name));
   }
 
@@ -138,7 +142,7 @@ export class Editor {
     this.#shown = index;
     const { state, scroll } = this.#files[index];
     this.#view.setState(state);
-    if (scroll) this.#view.dispatch({ effects: scroll });
+    if (scroll) this.#view.dispatch({ effects: restoreScroll(scroll, state.doc) });
     else this.#view.scrollDOM.scrollTo(0, 0);
   }
 
@@ -228,10 +232,12 @@ export class Editor {
       file.state = this.#newState({ name, text });
       this.#keepPlace(file, before);
     } else {
-      const changes = difference(before.doc, before.toText(text));
-      const change = { changes, annotations: isolateHistory.of("full") };
-      this.#mapScroll(file, changes);
-      if (file === this.#files[this.#shown]) return this.#view.dispatch({ ...change, effects: file.scroll });
+      const after = before.toText(text);
+      const selection = this.#follow(file, before, after);
+      const change = { changes: difference(before.doc, after), selection, annotations: isolateHistory.of("full") };
+      if (file === this.#files[this.#shown]) {
+        return this.#view.dispatch({ ...change, effects: file.scroll && restoreScroll(file.scroll, after) });
+      }
       file.state = before.update(change).state;
     }
     this.#onChange();
@@ -243,20 +249,22 @@ export class Editor {
    * @param {EditorState} before
    */
   #keepPlace(file, before) {
-    const changes = difference(before.doc, file.state.doc);
-    file.state = file.state.update({ selection: before.selection.map(changes) }).state;
-    this.#mapScroll(file, changes);
+    file.state = file.state.update({ selection: this.#follow(file, before, file.state.doc) }).state;
     if (file === this.#files[this.#shown]) this.#showAt(this.#shown);
   }
 
   /**
-   * Stores the scroll position that shows the same text after the changes.
+   * Returns the selection for a file's new text, and stores the scroll position for it.
    * @param {OpenFile} file
-   * @param {ChangeSet} changes
+   * @param {EditorState} before
+   * @param {Text} after
    */
-  #mapScroll(file, changes) {
-    const scroll = file === this.#files[this.#shown] ? this.#view.scrollSnapshot() : file.scroll;
-    file.scroll = scroll?.map(changes);
+  #follow(file, before, after) {
+    const movement = new Movement(before.doc, after);
+    const selection = movement.selection(before.selection.main);
+    const scroll = file === this.#files[this.#shown] ? readScroll(this.#view) : file.scroll;
+    file.scroll = scroll && movement.scroll(scroll, before.selection.main.head, selection.main.head);
+    return selection;
   }
 
   /** @param {Diagnostic[]} diagnostics Those of the shown file, with offsets in its text. */

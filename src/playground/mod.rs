@@ -16,6 +16,7 @@ use crate::text::PathText;
 use offsets::Utf16Offsets;
 use serde::{Deserialize, Serialize};
 use similar::TextDiff;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -40,6 +41,10 @@ fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
         .filter(|entry| !entry.file_type.is_json || entry.file_type.kind.formats_json)
         .map(|entry| entry.path.clone())
         .collect();
+    let mut hints: BTreeMap<PathBuf, String> = project
+        .playground_hints()
+        .map(|(path, hint)| (path.to_owned(), hint.to_string()))
+        .collect();
     project.check();
 
     let with_flag = Overrides { canonical: true, ..Overrides::default() };
@@ -55,7 +60,7 @@ fn answer(request: &PlaygroundRequest) -> PlaygroundAnswer {
         } else {
             PlaygroundForm::Exempt
         };
-        sources.push(PlaygroundSource { name: path.to_owned(), form });
+        sources.push(PlaygroundSource { name: path.to_owned(), form, hint: hints.remove(path) });
     }
     let omissions = omissions(&project);
 
@@ -248,6 +253,8 @@ struct PlaygroundAnswer {
 struct PlaygroundSource {
     name: PathBuf,
     form: PlaygroundForm,
+    /// The note of `rf fmt` on why it leaves a part of the file alone, like a wrapper.
+    hint: Option<String>,
 }
 
 /// A file's canonical form, or why it has none.

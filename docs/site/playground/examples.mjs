@@ -13,13 +13,14 @@ const EMPTY_CONFIG = '[fmt]\n# canonical = true\n\n[lints]\n# Levels are "allow"
 
 /** The titles of the directories in `examples/`, in the order of the menu. */
 export const TITLES = {
+  hcl: "Plain HCL",
+  schema: "Plain HCL with a schema",
   terraform: "Terraform and OpenTofu",
   terragrunt: "Terragrunt",
   nomad: "Nomad",
   packer: "Packer",
   bake: "Docker Bake",
   rootform: "Rootform",
-  schema: "Any HCL, with a schema",
   "custom-lints": "Custom lints",
 };
 
@@ -85,7 +86,7 @@ export function codeOnPage(lint) {
 }
 
 /**
- * Returns the first candidate that shows the lint in its first file, with the fewest other problems.
+ * Returns the first candidate that shows the lint in its first file, with the fewest other errors, and then warnings.
  * @param {File[][]} candidates
  * @param {Lint} lint
  * @param {Check} check
@@ -96,9 +97,10 @@ function bestOf(candidates, lint, check) {
     const files = withConfig(candidate, lint);
     const { problems } = check(files);
     if (!problems.some((problem) => problem.lint === lint.name && problem.file === files[0].name)) continue;
-    const unrelated = problems.filter((problem) => problem.lint !== lint.name).length;
-    if (unrelated === 0) return files;
-    if (!best || unrelated < best.unrelated) best = { files, unrelated };
+    const unrelated = problems.filter((problem) => problem.lint !== lint.name);
+    if (unrelated.length === 0) return files;
+    const errors = unrelated.filter(({ level }) => level === "error").length;
+    if (!best || (errors - best.errors || unrelated.length - best.count) < 0) best = { files, errors, count: unrelated.length };
   }
   return best?.files;
 }

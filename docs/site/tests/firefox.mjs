@@ -20,7 +20,7 @@ test("in Firefox, a mistake is typed, fixed, and shared", async (context) => {
     return page;
   };
 
-  const page = await open(`${base}docs/playground.html`);
+  const page = await open(`${base}docs/playground.html?example=terraform`);
   await page.click(".cm-content");
   await page.keyboard.down("Control");
   await page.keyboard.press("a");

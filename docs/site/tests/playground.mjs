@@ -76,7 +76,7 @@ visit("fix all doesn't point to the checkbox if there's no unsafe fix either", l
   await expectMessage(page, /^There are no fixes.$/);
 });
 
-visit("a link carries the files, and only after the `#`", PAGE, async (page) => {
+visit("a link carries the files, and only after the `#`", `${PAGE}?example=terraform`, async (page) => {
   await expectStatus(page, "Checked 3 files");
   const requests = [];
   page.context().on("request", (request) => request.url().includes("/favicon") || requests.push(request.url()));
@@ -118,7 +118,7 @@ visit("a broken or huge link gets a message and the first example", PAGE, async 
     await page.goto("about:blank");
     await page.goto(base + link);
     await expectMessage(page, message);
-    assert.match(await shownText(page), /aws_sqs_queue/);
+    assert.match(await shownText(page), /^service "shop"/);
   }
 });
 
@@ -294,7 +294,7 @@ visit("a draft from before the list of drafts opens, and joins the menu", "index
 });
 
 visit("an example that was chosen after a click on the heading keeps its edits", PAGE, async (page) => {
-  await expectStatus(page, "Checked 3 files");
+  await expectStatus(page, "Checked 1 file");
   await page.locator("h1 a").click();
   await chooseExample(page, "Nomad", "web.nomad.hcl");
   await typeAtEnd(page, "# mine");
@@ -349,7 +349,7 @@ visit("files that the editor cannot open get a message and the first example", P
   await replaceDraft(page, [{ text: "" }]);
   await page.reload();
   await expectMessage(page, "The editor cannot open these files");
-  await expectStatus(page, "Checked 3 files");
+  await expectStatus(page, "Checked 1 file");
 });
 
 visit("a file with CRLF keeps it while it is edited and fixed", withMain('output "a" {\r\n  value = [\r\n  ]\r\n}\r\n'), async (page) => {
@@ -429,6 +429,34 @@ visit("the panel says why a file is not formatted", linkTo([
     await page.getByRole("tab", { name }).click();
     assert.match(await panel(page).textContent(), note);
   }
+});
+
+visit("the panel says what the configuration is for", PAGE, async (page) => {
+  await expectStatus(page, "Checked 1 file");
+  await page.getByRole("tab", { name: "rf-lint.toml" }).click();
+  assert.match(await panel(page).textContent(), /This file configures rf/);
+});
+
+visit("Format and the panel say why a file keeps a wrapper", linkTo([
+  { name: "a/main.tf", text: 'output "a" {\n  value = (1)\n}\n' },
+  { name: "app.hcl", text: 'port=80\nname = "${name}"\n' },
+  { name: "vault.hcl", text: 'storage "raft" {\n  path = "${var.dir}"\n}\n\nlistener "tcp" {\n  address = "a"\n}\n' },
+]), async (page) => {
+  await expectStatus(page, "Checked 3 files");
+  assert.doesNotMatch(await panel(page).textContent(), /keeps its|--canonical/);
+
+  for (const [name, hint] of [
+    ["app.hcl", 'app.hcl:2 keeps its "${…}", because a script or a program that reads HCL 1 might fill it in.'],
+    ["vault.hcl", 'vault.hcl keeps its "${…}", because it looks like a file for Consul, Vault, or another program'],
+  ]) {
+    await page.getByRole("tab", { name }).click();
+    await panel(page).getByText(hint).waitFor();
+    await button(page, "Format").click();
+    await expectMessage(page, hint);
+  }
+
+  await editor(page).fill("a = 1\n");
+  await panel(page).getByText("keeps its").waitFor({ state: "detached" });
 });
 
 visit("a new file has the focus, and keeps its undo history when it's renamed", withMain(""), async (page) => {
@@ -660,6 +688,91 @@ for (const [subject, name, text] of [
   });
 }
 
+const README_EXAMPLE = readFileSync(new URL("samples/untidy/web/web.hcl", ROOT), "utf8");
+const readmeResult = (comment) =>
+  `service "web" {\n  name = var.name # ${comment}\n  port = 8080\n\n  check {\n    path = "/health"\n  }\n}\n`;
+
+async function applyAndWait(page, name) {
+  await expectStatus(page, "Checked");
+  const before = await editor(page).textContent();
+  await button(page, name).click();
+  await page.waitForFunction(([content, text]) => content.textContent !== text, [await editor(page).elementHandle(), before]);
+  await expectStatus(page, "Checked");
+}
+
+visit("the README's example gets the canonical form when it's pasted over the first example", PAGE, async (page) => {
+  await page.getByRole("textbox", { name: "Text of app.hcl" }).press("Control+a");
+  assert.equal(await page.getByLabel("Example").evaluate((menu) => menu.options[1].selected && menu.options[1].text), "Plain HCL");
+  await page.keyboard.insertText(README_EXAMPLE);
+  await applyAndWait(page, "Format");
+  assert.equal(await shownText(page), readmeResult("shown in logs"));
+  await expectStatus(page, "no problems found");
+});
+
+for (const [endings, lineBreak] of [["LF", "\n"], ["CRLF", "\r\n"]]) {
+  const link = linkTo([{ name: "app.hcl", text: README_EXAMPLE.replaceAll("\n", lineBreak) }]);
+  visit(`the cursor follows a line that Format moves, and back, with ${endings}`, link, async (page) => {
+    await page.locator(".cm-line", { hasText: "# shown in logs" }).click({ position: { x: 450, y: 8 } });
+    await applyAndWait(page, "Format");
+    await page.keyboard.insertText(" only");
+    assert.equal(await shownText(page), readmeResult("shown in logs only"));
+
+    await press(page, "Control+z", "Control+z");
+    await page.keyboard.insertText(" too");
+    assert.equal(await shownText(page), README_EXAMPLE.replace("logs", "logs too"));
+  });
+}
+
+visit("a selection follows a line that Format moves in a file that isn't shown", linkTo([
+  { name: "app.hcl", text: README_EXAMPLE },
+  { name: "other.hcl", text: "a=1\n" },
+]), async (page) => {
+  await page.locator(".cm-line", { hasText: "# shown in logs" }).click({ position: { x: 450, y: 8 } });
+  await press(page, ...Array("logs".length).fill("Shift+ArrowLeft"));
+  await page.getByRole("tab", { name: "other.hcl" }).click();
+  await applyAndWait(page, "Format");
+  await page.getByRole("tab", { name: "app.hcl" }).click();
+  await page.keyboard.type("traces");
+  assert.equal(await shownText(page), readmeResult("shown in traces"));
+});
+
+/** Returns the cursor's distance from the top of the editor, and the page's scroll position. */
+async function placeOnScreen(page) {
+  await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+  return page.locator(".cm-scroller").evaluate((scroller) => {
+    const window = scroller.ownerDocument.defaultView;
+    const { focusNode } = window.getSelection();
+    const line = (focusNode.closest ? focusNode : focusNode.parentElement).closest(".cm-line");
+    return [line.getBoundingClientRect().top - scroller.getBoundingClientRect().top, window.scrollY];
+  });
+}
+
+for (const [subject, name, block, line, newLine] of [
+  ["unindented", "Format", "service {\nname = 1\nport = 2\n}\n", 2, 2],
+  ["reordered", "Format", "service {\ncheck {\nport = 2\n}\nport = 2\n}\n", 4, 1],
+  ["fixed", "Fix all", "service {\n  a = (\n    true\n    ? 1\n    : 2\n  )\n  port = 2\n}\n", 6, -2],
+]) {
+  const text = Array(10).fill(block).join("\n");
+  visit(`${name} keeps the cursor and the view in one of ten identical, ${subject} blocks`, linkTo([{ name: "a.hcl", text }]), async (page) => {
+    await editor(page).press("Control+End");
+    const blockLines = block.split("\n").length;
+    await press(page, ...Array(4 * blockLines - 1 - line).fill("ArrowUp"), "End");
+    const [top, pageTop] = await placeOnScreen(page);
+
+    await applyAndWait(page, name);
+    const [newTop, newPageTop] = await placeOnScreen(page);
+    assert.ok(Math.abs(newTop - top) <= 1, `the line moved by ${newTop - top} pixels`);
+    assert.equal(newPageTop, pageTop);
+
+    await page.keyboard.type("0");
+    await button(page, "Copy link").click();
+    await expectMessage(page, "The link");
+    const [file] = await fromFragment(new URL(page.url()).hash);
+    const blocks = file.text.split(/^(?=service)/m);
+    assert.equal(blocks[6].trim().split("\n").at(newLine), "  port = 20");
+  });
+}
+
 for (const name of ["Format", "Fix all", "Fix: "]) {
   const text = `a = ${CONSTANT}\n`;
   visit(`a second Enter on “${name}” types nothing, and Ctrl+Z works`, linkTo([{ name: "a.hcl", text }]), async (page) => {
@@ -820,8 +933,21 @@ visit("a draft can be removed, and the others stay", PAGE, async (page) => {
 
   await leaveAndReturn(page);
   assert.doesNotMatch(await page.evaluate("JSON.stringify(sessionStorage)"), /# first|# second/);
-  assert.match(await shownText(page), /aws_sqs_queue/);
+  assert.match(await shownText(page), /^service "shop"/);
 });
+
+for (const [device, activate, focused] of [
+  ["mouse", (control) => control.click(), /^Text of/],
+  ["keyboard", (control) => control.press("Enter"), /^Example$/],
+]) {
+  visit(`the focus stays in the playground when the last draft is removed with the ${device}`, PAGE, async (page) => {
+    await typeAtEnd(page, "# mine");
+    page.on("dialog", (dialog) => dialog.accept());
+    await activate(button(page, "Remove draft"));
+    await button(page, "Remove draft").waitFor({ state: "hidden" });
+    assert.match(await page.locator("#playground-root :focus").getAttribute("aria-label"), focused);
+  });
+}
 
 visit("a file with an unknown name gets a reason", linkTo([{ name: "main", text: "a = 1\n" }]), async (page) => {
   await expectStatus(page, "Checked 0 files");
@@ -856,7 +982,7 @@ visit("the keyboard reaches the tabs, the files and the fixes", linkTo([
 });
 
 visit("the playground fits a narrow screen, and follows the dark theme", PAGE, async (page) => {
-  await expectStatus(page, "Checked 3 files");
+  await expectStatus(page, "Checked 1 file");
   assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
   const color = await page.evaluate('getComputedStyle(document.querySelector(".tok-string")).color');
   assert.equal(color, "rgb(152, 208, 127)");
@@ -873,4 +999,12 @@ visit("the canonical form stays on a laptop's screen below many problems", withM
   await expectStatus(page, "8 errors");
   const { y, height } = await page.locator("ins").boundingBox();
   assert.ok(y + height <= 800, `the first change ends at ${y + height}`);
+}, { viewport: { width: 1280, height: 800 } });
+
+visit("many problems use the space that the canonical form leaves", withMain(MISTAKES.replace("=", " = ")), async (page) => {
+  await expectStatus(page, "8 errors");
+  const [results, problems, form] = await Promise.all(
+    [page.locator(".results"), page.getByRole("region", { name: "Problems" }), panel(page)].map((part) => part.boundingBox()),
+  );
+  assert.ok(form.height < 100 && problems.height + form.height >= results.height - 1, JSON.stringify({ results, problems, form }));
 }, { viewport: { width: 1280, height: 800 } });

@@ -9,6 +9,7 @@ use crate::source::file_types::{FileType, Language};
 use crate::source::text::LineIndex;
 use crate::syntax::document::Document;
 use crate::text::PathText;
+use std::path::Path;
 use thiserror::Error;
 
 /// The reason why a formatted file may not look as its author expects.
@@ -43,10 +44,21 @@ impl Project {
 
     /// Returns the hint for the first file that lacks a part of the canonical form while `canonical` is unset.
     pub(crate) fn canonical_hint(&self) -> Option<CanonicalHint> {
-        let mut undecided = self.files_to_format().filter(|file| {
+        self.canonical_hints().next().map(|(_, hint)| hint)
+    }
+
+    /// Returns the hint of each file, unless it's about the flag, which the playground doesn't have.
+    #[cfg(target_family = "wasm")]
+    pub(crate) fn playground_hints(&self) -> impl Iterator<Item = (&Path, CanonicalHint)> {
+        self.canonical_hints().filter(|(_, hint)| !matches!(hint, CanonicalHint::NeedsFlag { .. }))
+    }
+
+    fn canonical_hints(&self) -> impl Iterator<Item = (&Path, CanonicalHint)> {
+        let undecided = self.files_to_format().filter(|file| {
             file.style.canonical.is_none() && !matches!(file.state, CheckState::Skipped(..))
         });
-        undecided.find_map(|file| self.canonical_hint_for(file))
+        undecided
+            .filter_map(|file| Some((file.entry.path.as_path(), self.canonical_hint_for(file)?)))
     }
 
     fn canonical_hint_for(&self, file: &ProjectFile) -> Option<CanonicalHint> {
@@ -57,8 +69,8 @@ impl Project {
 
         // With `--diff`, the file itself isn't formatted yet.
         let formatter = self.formatter(file);
-        let formatted = formatter.format(&text);
-        let result = match &formatted {
+        let by_default = formatter.format(&text);
+        let result = match &by_default {
             Formatted::Unchanged => &text,
             Formatted::Changed(result) => result,
             Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
@@ -76,7 +88,7 @@ impl Project {
         let style = &file.style.clone().with_canonical(true);
         let canonical = FileFormatter { style, ..formatter }.format(&text);
         let needs_flag = matches!(canonical, Formatted::Changed(_))
-            && canonical != formatted
+            && canonical != by_default
             && self.skip_cause(file, &text, &canonical).is_none();
         needs_flag.then_some(CanonicalHint::NeedsFlag { path })
     }

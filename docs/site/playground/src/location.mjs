@@ -5,7 +5,7 @@
 import { lastKey, load, newKey, remove, store } from "./drafts.mjs";
 import { PREFIX, fromFragment, toFragment } from "./link.mjs";
 
-const DEFAULT_EXAMPLE = "terraform";
+const DEFAULT_EXAMPLE = "hcl";
 
 /**
  * @typedef {object} Content
@@ -66,7 +66,7 @@ export async function readLocation() {
  * @returns {Promise<Content>}
  */
 export function readFallback() {
-  return readExample(DEFAULT_EXAMPLE).catch(() => ({ files: [{ name: "main.tf", text: "" }] }));
+  return readExample(DEFAULT_EXAMPLE).catch(() => ({ files: [{ name: "app.hcl", text: "" }] }));
 }
 
 /**

@@ -190,10 +190,12 @@ async function apply(action) {
   if (revision !== before) return tell("The files have changed in the meantime. Try again.");
   editor.applyAction(answer.changes);
 
+  if (answer.sources.length === 0) return tell("No file could be checked.");
   const sentences = describe(action, answer);
-  if (answer.sources.length === 0) tell("No file could be checked.");
-  else if (sentences.length > 0) tell(sentences.join(" "));
-  else if (answer.changes.length === 0) tell(whyUnchanged(action, answer));
+  if (sentences.length === 0 && answer.changes.length === 0) sentences.push(whyUnchanged(action, answer));
+  const hint = answer.sources.find(({ name }) => name === editor.shownName)?.hint;
+  if (action.kind === "format" && hint) sentences.push(`${hint}.`);
+  if (sentences.length > 0) tell(sentences.join(" "));
 }
 
 /**
@@ -295,8 +297,11 @@ draftMenu.onchange = () => {
   setLocation({ draft: draftMenu.value });
   open();
 };
-removeDraftButton.onclick = () => {
+removeDraftButton.onclick = (click) => {
   if (!confirm("Remove this draft with all its files?")) return;
+  // The button may disappear with the draft, and the focus would be lost with it.
+  exampleMenu.focus();
+  editor.focusAfter(click);
   removeDraft();
   open();
 };

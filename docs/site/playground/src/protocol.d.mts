@@ -37,6 +37,7 @@ export type Form =
 export interface Source {
   name: string;
   form: Form;
+  hint: string | null;
 }
 
 export interface Answer {

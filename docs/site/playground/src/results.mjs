@@ -103,7 +103,7 @@ function problemItem(problem, handlers) {
  * @param {string} shownName
  */
 export function showDiff(sources, shownName) {
-  const form = sources.find(({ name }) => name === shownName)?.form;
+  const { form, hint } = sources.find(({ name }) => name === shownName) ?? {};
   const lines = form?.kind === "diff" && form.diff ? form.diff.replace(/\n$/, "").split("\n") : [];
   const rows = lines.slice(0, MAX_DIFF_LINES).map((line) => {
     const tag = line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span";
@@ -112,14 +112,17 @@ export function showDiff(sources, shownName) {
   const diff = part("diff", HTMLElement);
   diff.replaceChildren(...rows);
   diff.hidden = rows.length === 0;
-  part("diff-note", HTMLElement).replaceChildren(...withCode(sources.length > 0 ? diffNote(form, lines.length) : ""));
+  part("diff-note", HTMLElement).replaceChildren(...withCode(sources.length > 0 ? diffNote(shownName, form, lines.length) : ""));
+  part("hint", HTMLElement).replaceChildren(...withCode(hint ? `${hint}.` : ""));
 }
 
 /**
+ * @param {string} name
  * @param {Form | undefined} form
  * @param {number} lines
  */
-function diffNote(form, lines) {
+function diffNote(name, form, lines) {
+  if (name.split("/").at(-1) === "rf-lint.toml") return "This file configures `rf`. Format leaves it as it is.";
   if (!form) return `This file is not formatted or checked as HCL. ${NAME_ADVICE}`;
   if (form.kind === "exempt") return "`rf` checks this kind of file, but doesn't format it.";
   if (form.kind === "failed") return `Cannot format this file: ${form.reason}.`;

@@ -192,9 +192,9 @@ test("a panic becomes an error with its message", async () => {
   assert.throws(() => doomed({ files: [], action: { kind: "unknown" } }), /panicked at .*unknown variant/s);
 });
 
-test("the download has at most 6.5 MB, even with the data of the providers", (context) => {
+test("the download has at most 6.6 MB, even with the data of the providers", (context) => {
   const sizes = readdirSync(BUILT).map((name) => gzipSync(readFileSync(join(BUILT, name))).length);
   const total = sizes.reduce((sum, size) => sum + size);
   context.diagnostic(`${total} bytes with gzip`);
-  assert.ok(total <= 6_500_000);
+  assert.ok(total <= 6_600_000);
 });

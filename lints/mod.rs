@@ -205,7 +205,7 @@ catalog! {
     unresolved_predicate + messages
     invalid_fact + messages
     missing_null_policy + messages
-    undeclared_identity
+    undeclared_identity + messages
     disclosure_without_external + messages
     prefix_without_match + messages
     invalid_composition + messages

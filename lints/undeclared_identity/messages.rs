@@ -1,6 +1,6 @@
 //! Messages of `undeclared-identity`.
 
-use super::NAME;
+pub(crate) use super::NAME;
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::span::Span;

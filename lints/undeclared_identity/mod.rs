@@ -15,7 +15,7 @@
 //!
 //! If the `to` is a built-in concept, the rules of other dialects can be targets too. `unmatched-identity` checks those links.
 
-pub(super) mod messages;
+pub(crate) mod messages;
 
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::{Edit, Fix};

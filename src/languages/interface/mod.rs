@@ -151,6 +151,11 @@ pub(crate) trait Analyzer: SymbolResolver + Any + Sync {
         false
     }
 
+    /// Returns a lint that skips parts of a unit because of another error. Fixing that error may uncover its diagnostics.
+    fn suspended_lint(&self, _unit: &Path, _files: Files<'_>) -> Option<&'static str> {
+        None
+    }
+
     /// Returns the handler of the editor requests that are specific to the language.
     fn editor(&self) -> &'static dyn editor::LanguageEditor {
         &editor::BasicEditor

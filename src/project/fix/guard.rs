@@ -10,9 +10,8 @@ use super::round::PendingFile;
 use crate::db::Files;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::languages::rootform::analyzer::has_unread_concept;
+use crate::languages::interface::Analyzer;
 use crate::lint::{is_error, is_syntax_error};
-use crate::lints::undeclared_identity;
 use crate::messages::legacy_syntax;
 use crate::project::file::ProjectFile;
 use crate::project::graph::UnitGraph;
@@ -33,8 +32,8 @@ pub(super) struct FixGuard {
     unsafe_fixes: Option<UnsafeFixes>,
     /// The units in which the round [uncovers code](PendingFile::uncovers_code).
     repaired_units: HashSet<PathBuf>,
-    /// The Rootform source roots that have an invalid `as` before the round.
-    roots_with_unread_concept: HashSet<PathBuf>,
+    /// The units with a [suspended lint](Analyzer::suspended_lint) before the round, each with that lint and its analyzer.
+    suspended_lints: BTreeMap<PathBuf, (&'static str, &'static dyn Analyzer)>,
 }
 
 /// The files with unsafe fixes, which can break other units too.
@@ -97,18 +96,18 @@ impl FixGuard {
 
         let mut units = WatchedUnits::new();
         let mut units_by_unsafe_file = BTreeMap::new();
-        let mut roots_with_unread_concept = HashSet::default();
+        let mut suspended_lints = BTreeMap::new();
         for pending in round {
             let file = &project.files[pending.file];
             watch_unit_of(file, &mut units, files);
             if pending.has_unsafe_fix {
                 units_by_unsafe_file.insert(file.key.to_path_buf(), file.unit_or_self().to_owned());
             }
-            if file.entry.file_type.semantics() == Semantics::Rootform
-                && let Some(root) = file.unit()
-                && has_unread_concept(root, files)
+            if let Some(unit) = file.unit()
+                && let Some(analyzer) = analyzers::analyzer_for(&file.key, files)
+                && let Some(lint) = analyzer.suspended_lint(unit, files)
             {
-                roots_with_unread_concept.insert(root.to_owned());
+                suspended_lints.insert(unit.to_owned(), (lint, analyzer));
             }
         }
 
@@ -121,7 +120,7 @@ impl FixGuard {
             .filter(|pending| pending.uncovers_code)
             .map(|pending| pending.unit.clone())
             .collect();
-        Self { units, errors_before, unsafe_fixes, repaired_units, roots_with_unread_concept }
+        Self { units, errors_before, unsafe_fixes, repaired_units, suspended_lints }
     }
 
     /// Compares the current errors with the errors before the round.
@@ -145,7 +144,7 @@ impl FixGuard {
                 && after.iter().all(|error| {
                     error.diagnostic.as_ref().is_some_and(|found| !is_syntax_error(found))
                 });
-            if is_uncovered || self.is_revealed(&key) || self.was_hidden_by_concept(&key, project) {
+            if is_uncovered || self.is_revealed(&key) || self.is_resumed(&key, project) {
                 continue;
             }
 
@@ -173,16 +172,12 @@ impl FixGuard {
         })
     }
 
-    /// Checks for the counter of `undeclared-identity` in a root whose last invalid `as` the round has fixed. Until
-    /// then, that lint skips all links to concepts.
-    fn was_hidden_by_concept(
-        &self,
-        UnitCounter { unit, counter }: &UnitCounter,
-        project: &Project,
-    ) -> bool {
-        *counter == ErrorCounter::Errors(undeclared_identity::NAME)
-            && self.roots_with_unread_concept.contains(unit)
-            && !has_unread_concept(unit, project.workspace.files())
+    /// Checks for the counter of a lint that was suspended before the round, and no longer is.
+    fn is_resumed(&self, UnitCounter { unit, counter }: &UnitCounter, project: &Project) -> bool {
+        self.suspended_lints.get(unit).is_some_and(|(lint, analyzer)| {
+            *counter == ErrorCounter::Errors(lint)
+                && analyzer.suspended_lint(unit, project.workspace.files()).is_none()
+        })
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.

@@ -33,6 +33,7 @@ use crate::languages::interface::{
 use crate::languages::rootform::grammar::STRUCTURE;
 use crate::languages::rootform::passes::check_source;
 use crate::languages::rootform::root::{FileIndex, Root, RootKind};
+use crate::messages::undeclared_identity;
 use crate::providers::UsedProvider;
 use crate::schema::{BodyId, Schema};
 use crate::source::file_types::{FileType, ROOTFORM_LOCK, Semantics};
@@ -48,11 +49,6 @@ use std::sync::Arc;
 
 /// The file next to the manifest of a dialect that describes how it is drawn.
 const PRESENTATION: &str = "presentation.json";
-
-/// Checks whether a rule in the source root in `directory` has an invalid `as`. The rules of its concepts are then unknown.
-pub(crate) fn has_unread_concept(directory: &Path, files: Files<'_>) -> bool {
-    files.get::<SourceRoot>(directory).root.names.unread_concept
-}
 
 /// The analyzer for Rootform, whose units are the directories of source roots.
 #[derive(Default)]
@@ -70,6 +66,12 @@ impl Analyzer for Rootform {
         // A `presentation.json` only counts directly in the directory of a manifest.
         let directory = parent(path);
         files.get::<EnclosingRoot>(directory).directory.as_deref() == Some(directory)
+    }
+
+    fn suspended_lint(&self, unit: &Path, files: Files<'_>) -> Option<&'static str> {
+        // While a rule has an invalid `as`, the rules of each concept are unknown.
+        let has_unread_concept = files.get::<SourceRoot>(unit).root.names.unread_concept;
+        has_unread_concept.then_some(undeclared_identity::NAME)
     }
 
     fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {

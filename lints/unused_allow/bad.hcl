@@ -5,7 +5,7 @@
 tags = { team = "platform" }
 
 service "web" { # rf-lint: allow(duplicate-attribute, duplicate-object-key)
-  port  = 80 // rf-lint: allow(suspicious, limits)
+  port  = 80 // rf-lint: allow(suspicious, duplicate-attribute)
   hosts = { a = 1, a = 2 } # This one stays.
 }
 

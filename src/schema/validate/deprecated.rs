@@ -160,7 +160,7 @@ impl<'t, 's> SchemaValidator<'t, 's> {
         match rename {
             Ok(fix) => diagnostic.set_fix(fix),
             Err(refusal) if matches!(self.role, SchemaRole::User(_)) => {
-                diagnostic.refuse_fix(refusal)
+                diagnostic.refuse_fix(refusal);
             }
             Err(_) => {}
         }

@@ -14,7 +14,9 @@
 //! ```
 
 use super::lexer::lex;
-use super::secret_names::{has_ending_of_secret, is_name_of_pair, is_named_like_secret};
+use super::secret_names::{
+    SECRET_STEMS, has_ending_of_secret, is_name_of_pair, is_named_like_secret,
+};
 use super::token::{Token, TokenKind};
 use crate::diagnostic::HIDDEN;
 use crate::diagnostic::edit::{Edit, apply};
@@ -22,6 +24,7 @@ use crate::span::{Span, merged};
 use crate::text::is_ascii_name_part;
 use regex::bytes::{Match, Regex};
 use std::cell::LazyCell;
+use std::iter;
 use std::sync::LazyLock;
 
 /// Minimum length of a user that is taken for a token.
@@ -131,7 +134,7 @@ fn quotations_beside<'t>(
 
 /// Returns the offset of each `=` or `:` that follows a secret's name, or the `value` of a pair with such a name.
 fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
-    memchr::memchr2_iter(b'=', b':', text.as_bytes()).filter(|&separator| {
+    separators_after_stems(text).filter(|&separator| {
         let (before, rest) = text.split_at(separator);
         let before = match rest.as_bytes() {
             // `token==other` is a comparison, and `token => value` is part of a loop.
@@ -143,22 +146,28 @@ fn secret_assignments(text: &str) -> impl Iterator<Item = usize> {
             _ => return false,
         };
 
-        // Fast path: a JSON template has thousands of keys.
-        (has_ending_of_secret(before) || before.ends_with("value")) && names_secret(before, rest)
+        // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
+        let is_key =
+            || rest.starts_with('=') || !before.trim_suffix(name_at_end(before)).ends_with('=');
+        (has_ending_of_secret(before) && is_named_like_secret(name_at_end(before)) && is_key())
+            || before.strip_suffix("value").is_some_and(ends_with_name_of_pair)
     })
 }
 
-/// Checks whether the text `before` a separator ends with a secret's name. The `rest` starts with that separator.
-#[cold]
-fn names_secret(before: &str, rest: &str) -> bool {
-    if let Some(entry) = before.strip_suffix("value") {
-        return ends_with_name_of_pair(entry);
-    }
+/// Returns the offset of the next `=` or `:` after each of the [`SECRET_STEMS`]. A JSON template has thousands of separators,
+/// and few such words.
+fn separators_after_stems(text: &str) -> impl Iterator<Item = usize> {
+    static STEM: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(&SECRET_STEMS.join("|")).expect("a valid pattern"));
 
-    // In `checkov:skip=CKV_SECRET_6: "reason"`, the name is itself a value.
-    let name = name_at_end(before);
-    is_named_like_secret(name)
-        && (rest.starts_with('=') || !before.trim_suffix(name).ends_with('='))
+    // A case-insensitive pattern would be much slower than this copy.
+    let lowercase = text.as_bytes().to_ascii_lowercase();
+    let mut offset = 0;
+    iter::from_fn(move || {
+        let stem_end = STEM.find_at(&lowercase, offset)?.end();
+        offset = stem_end + memchr::memchr2(b'=', b':', &lowercase[stem_end..])?;
+        Some(offset)
+    })
 }
 
 /// Checks whether a `text` in YAML or JSON ends with an entry like `name: DB_PASSWORD`.
@@ -176,11 +185,8 @@ fn ends_with_name_of_pair(text: &str) -> bool {
 /// Returns a `text` without the quote that it ends with, which may be escaped.
 fn before_closing_quote(text: &str) -> Option<&str> {
     let text = text.trim_ascii_end();
-    match text.as_bytes() {
-        [.., b'\\', b'"' | b'\''] => Some(text[..text.len() - 1].trim_end_matches('\\')),
-        [.., b'"' | b'\''] => Some(&text[..text.len() - 1]),
-        _ => None,
-    }
+    let is_quote = matches!(text.as_bytes().last(), Some(b'"' | b'\''));
+    is_quote.then(|| text[..text.len() - 1].trim_end_matches('\\'))
 }
 
 fn name_at_end(text: &str) -> &str {
@@ -429,7 +435,9 @@ fn credentials_in_urls(text: &str) -> Vec<Span> {
     });
 
     // Fast path: the pattern takes long to compile.
-    if memchr::memchr(b'@', text.as_bytes()).is_none() || !text.contains("://") {
+    if memchr::memchr(b'@', text.as_bytes()).is_none()
+        || memchr::memmem::find(text.as_bytes(), b"://").is_none()
+    {
         return Vec::new();
     }
 

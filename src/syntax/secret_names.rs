@@ -38,6 +38,10 @@ const SECRET_NAMES: [&str; 9] = [
 /// The words that only suggest a secret as the whole last word of a name: `db_pass` does, and `bypass` doesn't.
 const SECRET_WORDS: [&str; 4] = ["pass", "passwd", "passwords", "pwd"];
 
+/// Every name in the three lists above contains one of these, so a search of a long text can start with them.
+pub(super) const SECRET_STEMS: [&str; 9] =
+    ["auth", "cert", "conn", "credentials", "key", "pass", "pwd", "secret", "token"];
+
 /// The stages that can follow the name of a secret, as in `password_prod`.
 const STAGES: [&str; 14] = [
     "dev",
@@ -250,6 +254,13 @@ mod tests {
             ["bypass", "compass_2", "http_tokens", "secrets", "password_length", "prod", "12", ""]
         {
             assert!(!is_named_like_secret(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn each_listed_name_has_a_stem() {
+        for name in [&SECRET_NAMES[..], &SECRET_SUFFIXES, &SECRET_WORDS].concat() {
+            assert!(SECRET_STEMS.iter().any(|stem| name.contains(stem)), "{name}");
         }
     }
 }

@@ -314,9 +314,9 @@ pub(crate) fn is_name_part(c: char) -> bool {
 }
 
 /// Like [`is_name_part`], for the names that only allow ASCII. It also takes a byte, with which UTF-8 text can be searched.
+#[inline]
 pub(crate) fn is_ascii_name_part(c: impl Into<char>) -> bool {
-    let c = c.into();
-    c.is_ascii() && is_name_part(c)
+    matches!(c.into(), 'a'..='z' | 'A'..='Z' | '0'..='9' | '_' | '-')
 }
 
 /// Like `a.cmp(b)`, for the binary search among names. Their first bytes usually decide, which saves a call.

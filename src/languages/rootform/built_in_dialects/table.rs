@@ -109,7 +109,7 @@ enum TableLine {
 }
 
 fn parse_line(line: &'static str) -> Option<TableLine> {
-    let words: Vec<&str> = line.split_whitespace().collect();
+    let words: Vec<&str> = line.split_ascii_whitespace().collect();
     if line.starts_with(' ') { parse_part_of_rule(&words) } else { parse_top_level(&words) }
 }
 

@@ -97,13 +97,13 @@ visit("the front page links to a list of all pages", "index.html", async (page) 
 });
 
 for (const width of [1280, 400]) {
-  visit(`the table of the canonical form fits its column, ${width} pixels wide`, "docs/canonical-form.html", async (page) => {
+  visit(`the table of the canonical form fits its column, ${width} pixels wide`, "docs/formatter.html", async (page) => {
     const overflow = (wrapper) => wrapper.scrollWidth - wrapper.clientWidth;
-    assert.equal(await page.locator(".table-wrapper").evaluate(overflow), 0);
+    assert.equal(await page.locator(".table-wrapper", { hasText: "You write" }).evaluate(overflow), 0);
   }, { viewport: { width, height: 800 } });
 }
 
-for (const path of [LIST, "SECURITY.html", "docs/providers.html"]) {
+for (const path of [LIST, "SECURITY.html", "docs/limits.html", "docs/provider-schemas.html"]) {
   visit(`${path} fits a narrow screen`, path, async (page) => {
     assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
   }, { viewport: { width: 400, height: 800 } });

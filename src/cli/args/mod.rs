@@ -114,8 +114,8 @@ pub(super) enum Command {
     ///
     /// Plain HCL, schemas, Bake, and Rootform get the canonical form. It unwraps `"${var.x}"`, turns `(3)` and
     /// `true ? "a" : "b"` into literals, and puts a block's attributes above its nested blocks. Outside Rootform, it
-    /// does no arithmetic, doesn't respell numbers, and sorts neither names nor the top level. `rf lint` reports the
-    /// constant conditionals whose result isn't a string.
+    /// only computes a constant whose result is a string, so `60 * 60` stays. It doesn't respell numbers, and sorts neither
+    /// names nor the top level. `rf lint` reports the constant conditionals whose result isn't a string.
     ///
     /// Terraform comes out as from `terraform fmt`, and other languages only get their whitespace fixed, unless you
     /// pass --canonical.

@@ -100,7 +100,8 @@ fn the_example_of_each_setting_loads() {
     }
 }
 
-const CANONICAL_FORM: &str = include_str!("../../../docs/canonical-form.md");
+const FORMATTER: &str = include_str!("../../../docs/formatter.md");
+const EXCEPTIONS: &str = include_str!("../../../docs/canonical-form.md");
 
 /// For each language: its name in the table of rewrites, the name of a file, and the header of a block in it.
 const LANGUAGES: [(&str, &str, &str); 8] = [
@@ -137,8 +138,10 @@ fn in_block(header: &str, items: &str) -> String {
 #[test]
 fn the_table_of_rewrites_is_true() {
     let row = Regex::new(r"(?m)^\| (`.+`) \| (`.+`) \| (.+) \|$").unwrap();
-    let rows: Vec<_> = row.captures_iter(CANONICAL_FORM).map(|found| found.extract().1).collect();
-    assert_eq!(rows.len(), CANONICAL_FORM.matches("\n| `").count());
+    let (_, table) = FORMATTER.split_once("| You write |").unwrap();
+    let (table, _) = table.split_once("\n\n").unwrap();
+    let rows: Vec<_> = row.captures_iter(table).map(|found| found.extract().1).collect();
+    assert_eq!(rows.len(), table.matches("\n| `").count());
 
     let dir = TestDir::new(&[]);
     for [written, rewritten, scope] in rows {
@@ -160,7 +163,7 @@ fn the_table_of_rewrites_is_true() {
 #[test]
 fn the_values_that_the_canonical_form_keeps_are_kept() {
     let example = Regex::new(r"(?s)stay as they are:\n\n```hcl\n(.*?)\n```").unwrap();
-    let values = &example.captures(CANONICAL_FORM).unwrap()[1];
+    let values = &example.captures(FORMATTER).unwrap()[1];
 
     let dir = TestDir::new(&[]);
     for (language, file, header) in LANGUAGES.iter().filter(|(name, ..)| *name != "Rootform") {
@@ -175,7 +178,8 @@ fn the_examples_of_the_canonical_form_are_formatted_as_shown() {
     let example =
         Regex::new(r"```(\w+)\n([^`]*)```\n\n`rf (.+)` turns that into:\n\n```\w+\n([^`]*)```")
             .unwrap();
-    let examples: Vec<_> = example.captures_iter(CANONICAL_FORM).collect();
+    let examples: Vec<_> =
+        [FORMATTER, EXCEPTIONS].iter().flat_map(|page| example.captures_iter(page)).collect();
     assert_eq!(examples.len(), 3);
 
     let files = BTreeMap::from([("hcl", "a.hcl"), ("terraform", "main.tf"), ("rf", "a.rf.hcl")]);

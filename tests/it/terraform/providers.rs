@@ -67,7 +67,7 @@ fn levels(dir: &TestDir, args: &[&str]) -> String {
 
 #[test]
 fn each_release_of_the_three_clouds_has_rules() {
-    let page = include_str!("../../../docs/providers.md");
+    let page = include_str!("../../../docs/provider-schemas.md");
     for line in include_str!("../../../src/providers/releases.txt").lines() {
         let (name, versions) = line.split_once(' ').unwrap();
         let row = format!("| `{name}` | {} |", versions.replace(' ', ", "));

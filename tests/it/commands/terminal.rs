@@ -119,10 +119,11 @@ fn harmless_warnings_are_counted_like_advice() {
 #[test]
 #[ignore = "needs script of util-linux"]
 fn the_first_command_of_the_readme_is_shown_in_full() {
-    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/web");
+    let sample = concat!(env!("CARGO_MANIFEST_DIR"), "/samples/untidy/app");
     let shown = TestDir::new(&[]).on_terminal(&format!("lint '{sample}'"));
 
     assert_eq!(shown.matches("--> ").count(), 3, "{shown}");
+    assert!(!shown.contains("sensitive value"), "{shown}");
     let mut source_lines = shown.lines().filter(|line| line.contains(" | "));
     assert!(source_lines.all(|line| !line.contains('…')), "{shown}");
 }

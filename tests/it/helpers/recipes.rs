@@ -10,9 +10,10 @@ pub(crate) fn file_in<'p>(page: &'p str, name: &'p str) -> (&'p str, &'p str) {
     (name, rest.split_once("```").expect("the block ends").0)
 }
 
-/// Returns the name and contents of the configuration that the README recommends.
+/// Returns the name and contents of the configuration that the manual recommends.
 pub(crate) fn recommended_settings() -> (&'static str, &'static str) {
-    let (_, rest) = include_str!("../../../README.md").split_once("```toml\n").expect("it has one");
+    let (_, rest) =
+        include_str!("../../../docs/adopting.md").split_once("```toml\n").expect("it has one");
     ("rf-lint.toml", rest.split_once("```").expect("the block ends").0)
 }
 

@@ -86,14 +86,29 @@ policy "four" {
   message = "${"tab\t, quote \", ${"$${x}"}"}"
 }
 
-concept "stays" {
+concept "parts" {
   description = "p${"a template of parts"}"
+}
+
+concept "newline" {
   description = true ? "a\nb" : "a line break"
+}
+
+concept "comment" {
   description = (/* a comment */ "x")
+}
+
+concept "heredoc" {
   description = <<EOT
 a heredoc
 EOT
+}
+
+concept "reference" {
   description = source.unknown
+}
+
+concept "call" {
   description = f("a call")
 }
 "#;
@@ -148,7 +163,6 @@ const ORDER: &str = r#"rule "subnet" {
 
     via = source.b
     to  = concept.b
-    via = source.twice
   }
   context { to = concept.a }
 

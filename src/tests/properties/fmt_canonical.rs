@@ -2,6 +2,7 @@
 //! documents.
 
 use super::rootform_documents::Maker;
+use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Options;
 use crate::fmt::layout::{Scratch, layout};
 use crate::fmt::{Formatted, Formatter};
@@ -37,7 +38,19 @@ fn check_canonical_form(text: &str, options: Options, skips: bool) -> Result<(),
 
 fn document(skips: bool) -> impl Strategy<Value = String> {
     let choices = prop::collection::vec(any::<u32>(), 0..400);
-    choices.prop_map(move |choices| Maker::document(choices, skips))
+    choices.prop_map(move |choices| with_unique_attributes(&Maker::document(choices, skips)))
+}
+
+/// Renames each repeated attribute, because the formatter rejects those.
+fn with_unique_attributes(text: &str) -> String {
+    let mut reader = Reader::default();
+    reader.read(text);
+
+    let names = reader.duplicate_attributes(text).into_iter().map(|duplicate| duplicate.span);
+    let mut edits: Vec<_> =
+        names.map(|name| Edit::insert(name.end as usize, format!("_{}", name.start))).collect();
+    edits.sort_by_key(|edit| edit.span);
+    apply(text, &edits).expect("the names don't overlap")
 }
 
 proptest! {

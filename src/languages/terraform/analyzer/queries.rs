@@ -203,7 +203,7 @@ mod tests {
         let guide = include_str!("../../../../CONTRIBUTING.md");
         let example = guide
             .split("```")
-            .find_map(|code| Some(&code[code.find("fn check(context")?..]))
+            .find_map(|code| Some(&code[code.find("fn check(context: &ModuleContext")?..]))
             .unwrap();
         assert!(words(include_str!("queries.rs")).contains(&words(example)));
 

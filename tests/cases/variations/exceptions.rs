@@ -149,8 +149,8 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
     // A repair of punctuation stays, even if the error that it uncovers has no fix.
     ("fixes", "invalid-value", "rootform/repairs - Without a schema - A repair of punctuation"),
     // The invalid `as` was hiding this error.
-    ("fixes", "undeclared-identity", "rootform/fixes - A fixed `as` uncovers"),
-    ("fixes", "undeclared-identity", "rootform/fixes - An unquoted `as` uncovers"),
+    ("fixes", "undeclared-identity", "rootform/fixes - A fixed as uncovers"),
+    ("fixes", "undeclared-identity", "rootform/fixes - An unquoted as uncovers"),
 ];
 
 /// Whether each of the [`EXCEPTIONS`] has covered a fault.

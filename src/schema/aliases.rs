@@ -96,7 +96,7 @@ fn find_model<'s>(alias: &'s Item, chain: &[&'s Item]) -> Option<&'s Item> {
     model
 }
 
-/// Checks whether a declaration says nothing about the item's value or body.
+/// Checks whether an attribute has no type or value rules, or a block has no body.
 fn is_bare(item: &Item) -> bool {
     match item {
         Item::Attribute(attribute) => {

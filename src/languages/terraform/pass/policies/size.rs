@@ -52,9 +52,9 @@ pub(super) fn statement_size(statement: &PolicyPart) -> usize {
 fn principals_size(blocks: &[PolicyEntry]) -> usize {
     let mut distinct_blocks = BTreeSet::new();
     for block in blocks.iter().filter(|block| !block.value.place.is_generated) {
-        let identifiers = block.value.elements().iter().filter_map(PolicyPart::text);
-        distinct_blocks
-            .insert((block.key.as_str(), Vec::from_iter(BTreeSet::from_iter(identifiers))));
+        let identifiers: BTreeSet<&str> =
+            block.value.elements().iter().filter_map(PolicyPart::text).collect();
+        distinct_blocks.insert((block.key.as_str(), identifiers));
     }
 
     let mut identifiers_by_type: BTreeMap<&str, Vec<&str>> = BTreeMap::new();

@@ -65,9 +65,9 @@ visit("an empty result is explained and can be cleared", `${LIST}?q=zzz&fix=none
 });
 
 visit("the keyboard reaches the filters and the results", LIST, async (page) => {
-  await page.getByLabel("Search lints").pressSequentially("slash");
+  await page.getByLabel("Search lints").pressSequentially("slash-comment");
   for (const key of ["ArrowLeft", "Enter", "Tab", "Tab", "Tab", "s", "Tab", "Tab"]) await page.keyboard.press(key);
-  assert.equal(new URL(page.url()).search, "?q=slash&fix=safe");
+  assert.equal(new URL(page.url()).search, "?q=slash-comment&fix=safe");
   await page.keyboard.press("Enter");
   await page.locator(".language-hcl .hljs-comment", { hasText: "//" }).waitFor();
 });

@@ -736,6 +736,31 @@ visit("a selection follows a line that Format moves in a file that isn't shown",
   assert.equal(await shownText(page), readmeResult("shown in traces"));
 });
 
+for (const [subject, selected] of [
+  ["a wrapper", '"${var.name}"'],
+  ["lines that swap places", 'path = "/health"\n  }\n  name'],
+]) {
+  visit(`undoing Format restores a selection of ${subject}`, linkTo([{ name: "app.hcl", text: README_EXAMPLE }]), async (page) => {
+    await editor(page).press("Control+Home");
+    await press(page, ...Array(README_EXAMPLE.indexOf(selected)).fill("ArrowRight"));
+    await press(page, ...Array(selected.length).fill("Shift+ArrowRight"));
+    await applyAndWait(page, "Format");
+
+    await press(page, "Control+z");
+    await page.keyboard.insertText("x");
+    assert.equal(await shownText(page), README_EXAMPLE.replace(selected, "x"));
+  });
+}
+
+visit("undoing Format keeps a cursor that has moved since", linkTo([{ name: "app.hcl", text: README_EXAMPLE }]), async (page) => {
+  await applyAndWait(page, "Format");
+  await page.locator(".cm-line", { hasText: "# shown in logs" }).click({ position: { x: 450, y: 8 } });
+
+  await press(page, "Control+z");
+  await page.keyboard.insertText(" too");
+  assert.equal(await shownText(page), README_EXAMPLE.replace("logs", "logs too"));
+});
+
 /** Returns the cursor's distance from the top of the editor, and the page's scroll position. */
 async function placeOnScreen(page) {
   await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");

@@ -49,7 +49,8 @@ export class ActionHistory {
 
   /**
    * Undoes or redoes the last action, unless the shown file has a later edit. Other files with later edits keep the
-   * action in their own histories. Returns both kinds of files, or nothing if no action is next.
+   * action in their own histories. Returns both kinds of files, or nothing if no action is next. The restored files whose
+   * selection hasn't changed since the action are also listed as `unmoved`.
    * @template {OpenFile} File
    * @param {"undo" | "redo"} direction
    * @param {File} shown
@@ -64,10 +65,11 @@ export class ActionHistory {
     const changed = files.filter((file) => step.to.has(file));
     const restored = changed.filter((file) => isUnedited(file, step));
     const edited = changed.filter((file) => !restored.includes(file));
+    const unmoved = restored.filter((file) => step.from.get(file)?.selection.eq(file.state.selection));
 
     const before = statesOf(restored);
     for (const file of restored) file.state = step.to.get(file) ?? file.state;
     this.#steps[direction === "undo" ? "redo" : "undo"].push({ from: statesOf(files), to: before });
-    return { restored, edited };
+    return { restored, edited, unmoved };
   }
 }

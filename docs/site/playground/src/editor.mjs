@@ -3,7 +3,7 @@
 /** @import { File } from "./protocol.mjs" */
 /** @import { Scroll } from "./scroll.mjs" */
 /** @import { Diagnostic } from "@codemirror/lint" */
-/** @import { Text, Transaction } from "@codemirror/state" */
+/** @import { EditorSelection, Text, Transaction } from "@codemirror/state" */
 import { defaultKeymap, history, historyKeymap, insertNewline, isolateHistory, redo, undo } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
 import { StreamLanguage, bracketMatching, syntaxHighlighting } from "@codemirror/language";
@@ -209,11 +209,13 @@ export class Editor {
     const outcome = this.#actions.travel(direction, this.#files[this.#shown], this.#files);
     if (!outcome) return false;
 
-    const { restored, edited } = outcome;
+    const { restored, edited, unmoved } = outcome;
     for (const file of restored) {
       // The file may have been renamed since.
       file.state = file.state.update({ effects: BY_NAME.reconfigure(extensionsFor(file.name)) }).state;
-      this.#keepPlace(file, before.get(file) ?? file.state);
+      // Following a selection there and back can't recover what the action removed, like the quotes of a wrapper.
+      const oldSelection = unmoved.includes(file) ? file.state.selection : undefined;
+      this.#keepPlace(file, before.get(file) ?? file.state, oldSelection);
     }
     this.#onChange();
     this.#onRestore(direction, restored.map(({ name }) => name), edited.map(({ name }) => name));
@@ -247,9 +249,10 @@ export class Editor {
    * Carries the cursor and the view over to a file's new state, which isn't the result of a transaction.
    * @param {OpenFile} file
    * @param {EditorState} before
+   * @param {EditorSelection} [known] The new selection, if it doesn't have to be worked out.
    */
-  #keepPlace(file, before) {
-    file.state = file.state.update({ selection: this.#follow(file, before, file.state.doc) }).state;
+  #keepPlace(file, before, known) {
+    file.state = file.state.update({ selection: this.#follow(file, before, file.state.doc, known) }).state;
     if (file === this.#files[this.#shown]) this.#showAt(this.#shown);
   }
 
@@ -258,10 +261,11 @@ export class Editor {
    * @param {OpenFile} file
    * @param {EditorState} before
    * @param {Text} after
+   * @param {EditorSelection} [known]
    */
-  #follow(file, before, after) {
+  #follow(file, before, after, known) {
     const movement = new Movement(before.doc, after);
-    const selection = movement.selection(before.selection.main);
+    const selection = known ?? movement.selection(before.selection.main);
     const scroll = file === this.#files[this.#shown] ? readScroll(this.#view) : file.scroll;
     file.scroll = scroll && movement.scroll(scroll, before.selection.main.head, selection.main.head);
     return selection;
